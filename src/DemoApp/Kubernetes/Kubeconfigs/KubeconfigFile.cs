@@ -9,36 +9,38 @@ using YamlDotNet.Core;
 namespace DemoApp.Kubernetes.Kubeconfigs;
 
 /// <summary>
-/// Reads one context of a kubeconfig as kubectl does. The client's own reader loads every model class of Kubernetes first, which takes a third
-/// of a second and ten megabytes; it merges no files, knows neither <c>tokenFile</c> nor <c>proxy-url</c>, and a credential plugin that fails
-/// once would end the program.
+/// Reads one context of a kubeconfig as kubectl does. KubernetesClient's reader is not used, because it first loads every model class,
+/// which takes a third of a second and ten megabytes. It also merges no files, knows neither <c>tokenFile</c> nor <c>proxy-url</c>, and
+/// would end the program if a credential plugin failed once.
 /// </summary>
 internal static class KubeconfigFile
 {
     private const string OpenId = "oidc";
-    private static readonly string[] Proxies = ["http", "https", "socks5"];
+    private static readonly string[] ProxySchemes = ["http", "https", "socks5"];
 
-    /// <param name="path">Null: the files kubectl reads when told of none, or inside a pod its account.</param>
-    /// <param name="context">Null: the current one.</param>
-    /// <exception cref="KubeConfigException">There is no such file, it is no kubeconfig, or what it says of the context cannot be followed.</exception>
+    /// <param name="path">If it is null, kubectl's default files are read, or inside a pod its service account.</param>
+    /// <param name="context">If it is null, the current context is read.</param>
+    /// <exception cref="KubeConfigException">The file is missing or is not a kubeconfig, or the context cannot be used.</exception>
     public static ClusterAddress Read(string? path, string? context)
     {
         var files = path is null ? UsualFiles.Find() : [path];
         if (files is [])
         {
-            return context is null && PodAccount.IsThere
-                ? new(PodAccount.Read())
-                : throw new KubeConfigException(
-                    "there is no kubeconfig. Set Kubeconfig here, or KUBECONFIG, or create ~/.kube/config");
+            if (context is null && PodAccount.IsThere)
+            {
+                return new(PodAccount.Read());
+            }
+            throw new KubeConfigException("there is no kubeconfig. Set Kubeconfig here, or KUBECONFIG, or create ~/.kube/config");
         }
+
         try
         {
-            var all = files.Select(Path.GetFullPath).Select(file => new KubeconfigText(File.ReadAllText(file), Path.GetDirectoryName(file)!));
-            return Of(all.Aggregate((one, next) => one.With(next)), context);
+            var merged = files.Select(Path.GetFullPath)
+                .Select(file => new KubeconfigText(File.ReadAllText(file), Path.GetDirectoryName(file)!))
+                .Aggregate((earlier, later) => earlier.With(later));
+            return ReadContext(merged, context);
         }
-        catch (Exception e) when (
-            e is KubeConfigException or IOException or UnauthorizedAccessException or YamlException or FormatException or CryptographicException
-                or ArgumentException)
+        catch (Exception e) when (IsReadError(e))
         {
             var place = e is YamlException yaml ? $"line {yaml.Start.Line}, column {yaml.Start.Column}: " : "";
             throw new KubeConfigException(
@@ -46,26 +48,31 @@ internal static class KubeconfigFile
         }
     }
 
-    private static ClusterAddress Of(KubeconfigText text, string? named)
+    private static bool IsReadError(Exception error) =>
+        error is KubeConfigException or IOException or UnauthorizedAccessException or YamlException or FormatException
+            or CryptographicException or ArgumentException;
+
+    private static ClusterAddress ReadContext(KubeconfigText text, string? contextName)
     {
-        var name = named ?? text.CurrentContext ?? throw new KubeConfigException("it has no current-context. Set Context");
+        var name = contextName ?? text.CurrentContext ?? throw new KubeConfigException("it has no current-context. Set Context");
         if (!text.Contexts.TryGetValue(name, out var context))
         {
             var known = string.Join(", ", text.Contexts.Keys.Order(StringComparer.Ordinal));
             throw new KubeConfigException($"it has no context '{name}'. Available contexts: {(known.Length == 0 ? "none" : known)}");
         }
+
         var cluster = text.Clusters.GetValueOrDefault(context.Cluster ?? "")
             ?? throw new KubeConfigException($"the context {name} refers to the cluster '{context.Cluster}', which does not exist");
-        // Who is nobody is let in, or not, as the server likes.
-        var user = string.IsNullOrEmpty(context.User) ? new() : text.Users.GetValueOrDefault(context.User)
-            ?? throw new KubeConfigException($"the context {name} refers to the user '{context.User}', which does not exist");
-        Refuse(cluster, user, context);
-        var read = new KubernetesClientConfiguration
+        var user = GetUser(text, name, context.User);
+        ValidateCluster(cluster, context.Cluster);
+        ValidateUser(user, context.User);
+
+        var configuration = new KubernetesClientConfiguration
         {
-            Host = Reachable(cluster.Server!),
+            Host = ReplaceWildcardAddress(cluster.Server!),
             TlsServerName = cluster.TlsServerName,
             SkipTlsVerify = cluster.SkipTlsVerify,
-            SslCaCerts = Authorities(cluster),
+            SslCaCerts = ReadAuthorities(cluster),
             Username = user.Name,
             Password = user.Password,
             ClientCertificateData = user.CertificateData,
@@ -73,73 +80,122 @@ internal static class KubeconfigFile
             ClientCertificateFilePath = user.CertificateFile,
             ClientKeyFilePath = user.KeyFile,
         };
-        read.TokenProvider = Provider(cluster, user);
-        read.AccessToken = read.TokenProvider is null ? user.Token : null;
-        return new(read)
+        configuration.TokenProvider = CreateTokenProvider(cluster, user);
+        configuration.AccessToken = configuration.TokenProvider is null ? user.Token : null;
+        return new(configuration)
         {
             Proxy = string.IsNullOrEmpty(cluster.ProxyUrl) ? null : new(cluster.ProxyUrl),
             Namespace = string.IsNullOrEmpty(context.Namespace) ? null : context.Namespace,
         };
     }
 
-    /// <summary>Some tools write the address at which a server listens, which is none that can be connected to.</summary>
-    private static string Reachable(string server) =>
+    private static KubeconfigUser GetUser(KubeconfigText text, string contextName, string? userName)
+    {
+        if (string.IsNullOrEmpty(userName))
+        {
+            // The server decides whether it accepts anonymous requests.
+            return new();
+        }
+
+        return text.Users.GetValueOrDefault(userName)
+            ?? throw new KubeConfigException($"the context {contextName} refers to the user '{userName}', which does not exist");
+    }
+
+    /// <summary>Some tools write the wildcard address on which a server listens, but a client cannot connect to that.</summary>
+    private static string ReplaceWildcardAddress(string server) =>
         server.Replace("//0.0.0.0", "//127.0.0.1", StringComparison.Ordinal).Replace("//[::]", "//[::1]", StringComparison.Ordinal);
 
-    /// <summary>What would make another connection than kubectl's if it were left out.</summary>
-    private static void Refuse(KubeconfigCluster cluster, KubeconfigUser user, KubeconfigContext context)
+    private static void ValidateCluster(KubeconfigCluster cluster, string? name)
     {
-        var why = (cluster, user) switch
+        if (string.IsNullOrEmpty(cluster.Server))
         {
-            ({ Server: null or "" }, _) => $"the cluster {context.Cluster} has no server",
-            ({ ProxyUrl.Length: > 0 }, _) when !Uri.TryCreate(cluster.ProxyUrl, UriKind.Absolute, out var proxy) || !Proxies.Contains(proxy.Scheme) =>
-                $"cluster {context.Cluster}: proxy-url must be a URL with one of the schemes {string.Join(", ", Proxies)}",
-            (_, { ActsAs: { } field }) => $"user {context.User}: '{field}' is not supported. Use an account that needs no impersonation",
-            (_, { Provider: { } provider and not OpenId }) =>
-                $"user {context.User}: auth-provider '{provider}' is not supported. Use a credential plugin (exec) instead",
-            (_, { Plugin: { IsInteractive: true } }) =>
-                $"user {context.User}: interactiveMode Always is not supported, because there is no terminal",
-            (_, { Plugin.Execution.Command: null or "" }) => $"user {context.User}: exec has no command",
-            _ => null,
-        };
-        if (why is not null)
+            throw new KubeConfigException($"the cluster {name} has no server");
+        }
+        if (cluster.ProxyUrl is { Length: > 0 } proxyUrl && !IsSupportedProxy(proxyUrl))
         {
-            throw new KubeConfigException(why);
+            throw new KubeConfigException(
+                $"cluster {name}: proxy-url must be a URL with one of the schemes {string.Join(", ", ProxySchemes)}");
         }
     }
 
-    /// <returns>Where the token comes from, again and again; null: it stands in the file, or there is none.</returns>
-    private static ITokenProvider? Provider(KubeconfigCluster cluster, KubeconfigUser user)
-    {
-        return user.Plugin is { } plugin ? new CredentialPlugin(plugin, user.Folder, plugin.Execution.ProvideClusterInfo ? cluster : null)
-        : user.TokenFile is { } file ? new TokenFile(file)
-        : user.Provider == OpenId ? new OidcTokenProvider(
-            Given("client-id"), Given("client-secret"), Given("idp-issuer-url"), Given("id-token"), Given("refresh-token"))
-        : null;
+    private static bool IsSupportedProxy(string url) =>
+        Uri.TryCreate(url, UriKind.Absolute, out var proxy) && ProxySchemes.Contains(proxy.Scheme);
 
-        string? Given(string name) => user.ProviderConfig.GetValueOrDefault(name);
+    /// <summary>An unsupported setting is refused, because ignoring it would make a different connection than kubectl does.</summary>
+    private static void ValidateUser(KubeconfigUser user, string? name)
+    {
+        if (user.ImpersonationField is { } field)
+        {
+            throw new KubeConfigException($"user {name}: '{field}' is not supported. Use an account that needs no impersonation");
+        }
+        if (user.Provider is not (null or OpenId))
+        {
+            throw new KubeConfigException(
+                $"user {name}: auth-provider '{user.Provider}' is not supported. Use a credential plugin (exec) instead");
+        }
+        if (user.Plugin is { IsInteractive: true })
+        {
+            throw new KubeConfigException($"user {name}: interactiveMode Always is not supported, because there is no terminal");
+        }
+        if (user.Plugin is { Execution.Command: null or "" })
+        {
+            throw new KubeConfigException($"user {name}: exec has no command");
+        }
     }
 
-    /// <summary>Null: those of the machine.</summary>
-    private static X509Certificate2Collection? Authorities(KubeconfigCluster cluster)
+    /// <returns>The source of a token that is renewed. Null if the kubeconfig has a fixed token, or none.</returns>
+    private static ITokenProvider? CreateTokenProvider(KubeconfigCluster cluster, KubeconfigUser user)
     {
-        var pem = !string.IsNullOrEmpty(cluster.AuthorityData) ? Encoding.UTF8.GetString(Convert.FromBase64String(cluster.AuthorityData))
-            : cluster.AuthorityFile is { } file ? File.ReadAllText(file) : null;
-        if (pem is null)
+        if (user.Plugin is { } plugin)
+        {
+            return new CredentialPlugin(plugin, user.Folder, plugin.Execution.ProvideClusterInfo ? cluster : null);
+        }
+        if (user.TokenFile is { } file)
+        {
+            return new TokenFile(file);
+        }
+        if (user.Provider == OpenId)
+        {
+            return new OidcTokenProvider(
+                Setting("client-id"), Setting("client-secret"), Setting("idp-issuer-url"), Setting("id-token"), Setting("refresh-token"));
+        }
+        return null;
+
+        string? Setting(string name) => user.ProviderConfig.GetValueOrDefault(name);
+    }
+
+    /// <returns>Null if the cluster names no certificate authority, so that those of the machine are trusted.</returns>
+    private static X509Certificate2Collection? ReadAuthorities(KubeconfigCluster cluster)
+    {
+        string pem;
+        if (!string.IsNullOrEmpty(cluster.AuthorityData))
+        {
+            pem = Encoding.UTF8.GetString(Convert.FromBase64String(cluster.AuthorityData));
+        }
+        else if (cluster.AuthorityFile is { } file)
+        {
+            pem = File.ReadAllText(file);
+        }
+        else
         {
             return null;
         }
+
         var authorities = new X509Certificate2Collection();
         authorities.ImportFromPem(pem);
-        return authorities.Count > 0 ? authorities : throw new FormatException("certificate-authority has no certificate");
+        if (authorities.Count == 0)
+        {
+            throw new FormatException("certificate-authority has no certificate");
+        }
+        return authorities;
     }
 }
 
 /// <summary>How one API server is reached.</summary>
-/// <param name="Read">Its address, whom to trust, and who asks.</param>
+/// <param name="Read">The server's address, the trusted certificate authorities, and the user's credentials.</param>
 internal sealed record ClusterAddress(KubernetesClientConfiguration Read)
 {
-    /// <summary>Null: that of the environment, if there is one.</summary>
+    /// <summary>If it is null, the environment's proxy is used, if there is one.</summary>
     public Uri? Proxy { get; init; }
 
     /// <summary>The namespace that the context names, or null.</summary>

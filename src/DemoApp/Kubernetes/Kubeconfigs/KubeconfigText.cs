@@ -6,29 +6,29 @@ using YamlDotNet.RepresentationModel;
 namespace DemoApp.Kubernetes.Kubeconfigs;
 
 /// <summary>
-/// What one kubeconfig says. The fields are taken by their names: to have them found by reflection takes a tenth of a second, which everyone
-/// who waits for the first page would wait for.
+/// The content of one kubeconfig. The fields are read by name, because deserializing by reflection would delay the first page by a tenth
+/// of a second.
 /// </summary>
 internal sealed record KubeconfigText
 {
-    private static readonly string[] Impersonation = ["as", "as-uid", "as-groups", "as-user-extra"];
+    private static readonly string[] ImpersonationFields = ["as", "as-uid", "as-groups", "as-user-extra"];
 
-    /// <param name="folder">Of the file: what it names by a relative path is meant from there.</param>
-    /// <exception cref="YamlException">It is no YAML.</exception>
+    /// <param name="folder">The file's folder, against which relative paths are resolved.</param>
+    /// <exception cref="YamlException">The text is not valid YAML.</exception>
     public KubeconfigText(string text, string folder)
     {
         var stream = new YamlStream();
         stream.Load(new StringReader(text));
         var file = stream.Documents is [var document, ..] ? document.RootNode : null;
         CurrentContext = file.Text("current-context") is { Length: > 0 } current ? current : null;
-        Contexts = Named(
+        Contexts = ReadNamedItems(
             file, "contexts", "context",
             context => new KubeconfigContext(context.Text("cluster"), context.Text("user"), context.Text("namespace")));
-        Clusters = Named(file, "clusters", "cluster", cluster => Cluster(cluster, folder));
-        Users = Named(file, "users", "user", user => User(user, folder));
+        Clusters = ReadNamedItems(file, "clusters", "cluster", cluster => ReadCluster(cluster, folder));
+        Users = ReadNamedItems(file, "users", "user", user => ReadUser(user, folder));
     }
 
-    /// <summary>Null: it names none.</summary>
+    /// <summary>Null if the file has no current-context.</summary>
     public string? CurrentContext { get; init; }
 
     public ImmutableDictionary<string, KubeconfigContext> Contexts { get; init; }
@@ -37,7 +37,7 @@ internal sealed record KubeconfigText
 
     public ImmutableDictionary<string, KubeconfigUser> Users { get; init; }
 
-    /// <summary>Both as one, as kubectl merges files: what this one says counts, and the other adds what it does not say.</summary>
+    /// <summary>Merges two files as kubectl does: this file's entries win, and the other file adds those that are missing.</summary>
     public KubeconfigText With(KubeconfigText other) => this with
     {
         CurrentContext = CurrentContext ?? other.CurrentContext,
@@ -46,48 +46,49 @@ internal sealed record KubeconfigText
         Users = other.Users.SetItems(Users),
     };
 
-    private static ImmutableDictionary<string, T> Named<T>(YamlNode? file, string list, string inner, Func<YamlNode?, T> read)
+    /// <summary>Reads a list such as <c>users</c>, whose items have a <c>name</c> and a field such as <c>user</c>.</summary>
+    private static ImmutableDictionary<string, T> ReadNamedItems<T>(YamlNode? file, string list, string field, Func<YamlNode?, T> read)
     {
-        var all = ImmutableDictionary.CreateBuilder<string, T>(StringComparer.Ordinal);
+        var byName = ImmutableDictionary.CreateBuilder<string, T>(StringComparer.Ordinal);
         foreach (var item in file.Items(list))
         {
             if (item.Text("name") is { } name)
             {
-                all[name] = read(item.Child(inner));
+                byName[name] = read(item.Child(field));
             }
         }
-        return all.ToImmutable();
+        return byName.ToImmutable();
     }
 
-    private static KubeconfigCluster Cluster(YamlNode? cluster, string folder) => new(cluster.Text("server"))
+    private static KubeconfigCluster ReadCluster(YamlNode? cluster, string folder) => new(cluster.Text("server"))
     {
         TlsServerName = cluster.Text("tls-server-name"),
         ProxyUrl = cluster.Text("proxy-url"),
         SkipTlsVerify = cluster.IsTrue("insecure-skip-tls-verify"),
-        AuthorityFile = PathOf(cluster.Text("certificate-authority"), folder),
+        AuthorityFile = ResolvePath(cluster.Text("certificate-authority"), folder),
         AuthorityData = cluster.Text("certificate-authority-data"),
-        PluginConfig = cluster.Items("extensions").FirstOrDefault(one => one.Text("name") == KubeconfigCluster.PluginExtension)
+        PluginConfig = cluster.Items("extensions").FirstOrDefault(item => item.Text("name") == KubeconfigCluster.PluginExtension)
             .Child("extension")?.ToJson(),
     };
 
-    private static KubeconfigUser User(YamlNode? user, string folder) => new()
+    private static KubeconfigUser ReadUser(YamlNode? user, string folder) => new()
     {
         Token = user.Text("token"),
-        TokenFile = PathOf(user.Text("tokenFile"), folder),
+        TokenFile = ResolvePath(user.Text("tokenFile"), folder),
         Name = user.Text("username"),
         Password = user.Text("password"),
-        CertificateFile = PathOf(user.Text("client-certificate"), folder),
+        CertificateFile = ResolvePath(user.Text("client-certificate"), folder),
         CertificateData = user.Text("client-certificate-data"),
-        KeyFile = PathOf(user.Text("client-key"), folder),
+        KeyFile = ResolvePath(user.Text("client-key"), folder),
         KeyData = user.Text("client-key-data"),
-        ActsAs = Impersonation.FirstOrDefault(field => user.Child(field) is not null),
+        ImpersonationField = ImpersonationFields.FirstOrDefault(field => user.Child(field) is not null),
         Provider = user.Child("auth-provider").Text("name"),
         ProviderConfig = user.Child("auth-provider").Child("config").Texts(),
-        Plugin = user.Child("exec") is { } plugin ? Plugin(plugin) : null,
+        Plugin = user.Child("exec") is { } plugin ? ReadPlugin(plugin) : null,
         Folder = folder,
     };
 
-    private static KubeconfigPlugin Plugin(YamlNode plugin) => new(
+    private static KubeconfigPlugin ReadPlugin(YamlNode plugin) => new(
         new()
         {
             ApiVersion = plugin.Text("apiVersion"),
@@ -96,12 +97,13 @@ internal sealed record KubeconfigText
             EnvironmentVariables = [.. plugin.Items("env").Select(variable => variable.Texts())],
             ProvideClusterInfo = plugin.IsTrue("provideClusterInfo"),
         },
-        plugin.Text("interactiveMode") == "Always", plugin.Text("installHint"));
+        IsInteractive: plugin.Text("interactiveMode") == "Always",
+        InstallHint: plugin.Text("installHint"));
 
-    private static string? PathOf(string? file, string folder) => string.IsNullOrEmpty(file) ? null : Path.Combine(folder, file);
+    private static string? ResolvePath(string? file, string folder) => string.IsNullOrEmpty(file) ? null : Path.Combine(folder, file);
 }
 
-/// <summary>The names of a cluster and a user, each of which may stand in another file.</summary>
+/// <summary>The names of a cluster and a user, each of which may be defined in another file.</summary>
 internal sealed record KubeconfigContext(string? Cluster, string? User, string? Namespace);
 
 internal sealed record KubeconfigCluster(string? Server)
@@ -140,19 +142,19 @@ internal sealed record KubeconfigUser
 
     public string? KeyData { get; init; }
 
-    /// <summary>The field by which it takes somebody else's name; null: it does not.</summary>
-    public string? ActsAs { get; init; }
+    /// <summary>The name of the field with which it impersonates another user, such as <c>as</c>. Null if it has none.</summary>
+    public string? ImpersonationField { get; init; }
 
-    /// <summary>Name of its auth-provider, which kubectl knew before there were plugins.</summary>
+    /// <summary>The name of its auth-provider, which is the predecessor of credential plugins.</summary>
     public string? Provider { get; init; }
 
     public IReadOnlyDictionary<string, string> ProviderConfig { get; init; } = ImmutableDictionary<string, string>.Empty;
 
     public KubeconfigPlugin? Plugin { get; init; }
 
-    /// <summary>Of the file it stands in.</summary>
+    /// <summary>The folder of the file that defines this user.</summary>
     public string Folder { get; init; } = "";
 }
 
-/// <param name="IsInteractive">It cannot work without a person at a terminal.</param>
+/// <param name="IsInteractive">Whether the plugin needs a person at a terminal.</param>
 internal sealed record KubeconfigPlugin(ExternalExecution Execution, bool IsInteractive, string? InstallHint);

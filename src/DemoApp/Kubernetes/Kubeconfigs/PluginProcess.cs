@@ -36,8 +36,12 @@ internal sealed class PluginProcess(KubeconfigPlugin source, string folder, Kube
             var output = process.StandardOutput.ReadToEndAsync(either.Token);
             var error = ReadErrorsAsync(process, OnPrompt, either.Token);
             await process.WaitForExitAsync(either.Token);
-            return process.ExitCode == 0 ? Parse(await output)
-                : throw Failed($"exited with code {process.ExitCode}: {(await error).Trim().ReplaceLineEndings(" ")}");
+            if (process.ExitCode != 0)
+            {
+                var message = (await error).Trim().ReplaceLineEndings(" ");
+                throw Failed($"exited with code {process.ExitCode}: {message}");
+            }
+            return Parse(await output);
         }
         catch (OperationCanceledException) when (!ct.IsCancellationRequested)
         {
@@ -55,7 +59,8 @@ internal sealed class PluginProcess(KubeconfigPlugin source, string folder, Kube
         {
             if (limit != SignInTimeout)
             {
-                timeout.CancelAfter(limit = SignInTimeout);
+                limit = SignInTimeout;
+                timeout.CancelAfter(limit);
             }
             ShowPrompt(line);
         }
@@ -68,6 +73,7 @@ internal sealed class PluginProcess(KubeconfigPlugin source, string folder, Kube
         {
             if (lines.Count == 0)
             {
+                // A plugin that exits within this delay has written an error, not a prompt.
                 await process.WaitForExitAsync(ct).WaitAsync(PromptDelay, time, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
             lines.Add(line);
@@ -79,22 +85,28 @@ internal sealed class PluginProcess(KubeconfigPlugin source, string folder, Kube
         return string.Join('\n', lines);
     }
 
-    private Process Start()
+    /// <summary>As in kubectl, a path is relative to the kubeconfig's folder, and a bare name is looked up in PATH.</summary>
+    private string ResolveCommand()
     {
-        // As in kubectl, a path is relative to the kubeconfig's folder, and a bare name is looked up in PATH.
-        var command = Path.GetFileName(plugin.Command) == plugin.Command ? plugin.Command : Path.Combine(folder, plugin.Command);
+        var isBareName = Path.GetFileName(plugin.Command) == plugin.Command;
+        var command = isBareName ? plugin.Command : Path.Combine(folder, plugin.Command);
         if (OperatingSystem.IsWindows())
         {
             var path = Environment.GetEnvironmentVariable("PATH");
-            command = ProgramPath.FindOnWindows(command, path, Environment.GetEnvironmentVariable("PATHEXT"));
+            return ProgramPath.FindOnWindows(command, path, Environment.GetEnvironmentVariable("PATHEXT"));
         }
-        var start = new ProcessStartInfo(command, plugin.Arguments ?? [])
+        return command;
+    }
+
+    private Process Start()
+    {
+        var start = new ProcessStartInfo(ResolveCommand(), plugin.Arguments ?? [])
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
-        start.Environment["KUBERNETES_EXEC_INFO"] = ExecInfo().ToJsonString();
+        start.Environment["KUBERNETES_EXEC_INFO"] = BuildExecInfo().ToJsonString();
         foreach (var variable in plugin.EnvironmentVariables ?? [])
         {
             start.Environment[variable["name"]] = variable["value"];
@@ -110,7 +122,7 @@ internal sealed class PluginProcess(KubeconfigPlugin source, string folder, Kube
         }
     }
 
-    private JsonObject ExecInfo()
+    private JsonObject BuildExecInfo()
     {
         var spec = new JsonObject { ["interactive"] = false };
         if (cluster is not null)
@@ -121,7 +133,7 @@ internal sealed class PluginProcess(KubeconfigPlugin source, string folder, Kube
                 ["tls-server-name"] = cluster.TlsServerName,
                 ["proxy-url"] = cluster.ProxyUrl,
                 ["insecure-skip-tls-verify"] = cluster.SkipTlsVerify,
-                ["certificate-authority-data"] = Authority(cluster),
+                ["certificate-authority-data"] = ReadAuthorityData(cluster),
                 ["config"] = cluster.PluginConfig?.DeepClone(),
             };
         }
@@ -129,18 +141,27 @@ internal sealed class PluginProcess(KubeconfigPlugin source, string folder, Kube
     }
 
     /// <summary>Passes the content instead of the path, because the plugin may run in another folder.</summary>
-    private static string? Authority(KubeconfigCluster cluster) =>
-        cluster.AuthorityData ?? (cluster.AuthorityFile is { } file ? Convert.ToBase64String(File.ReadAllBytes(file)) : null);
+    private static string? ReadAuthorityData(KubeconfigCluster cluster)
+    {
+        if (cluster.AuthorityData is { } data)
+        {
+            return data;
+        }
+        return cluster.AuthorityFile is { } file ? Convert.ToBase64String(File.ReadAllBytes(file)) : null;
+    }
 
-    private (string, DateTimeOffset?) Parse(string output)
+    private (string Token, DateTimeOffset? Expiry) Parse(string output)
     {
         try
         {
             using var json = JsonDocument.Parse(output);
-            var expiry = JsonFields.Text(json.RootElement, "status", "expirationTimestamp");
-            return JsonFields.Text(json.RootElement, "status", "token") is { Length: > 0 } token
-                ? (token, expiry is null ? null : DateTimeOffset.Parse(expiry, CultureInfo.InvariantCulture))
-                : throw Failed("returned no status.token");
+            var timestamp = JsonFields.Text(json.RootElement, "status", "expirationTimestamp");
+            if (JsonFields.Text(json.RootElement, "status", "token") is not { Length: > 0 } token)
+            {
+                throw Failed("returned no status.token");
+            }
+            DateTimeOffset? expiry = timestamp is null ? null : DateTimeOffset.Parse(timestamp, CultureInfo.InvariantCulture);
+            return (token, expiry);
         }
         catch (Exception e) when (e is JsonException or FormatException)
         {

@@ -8,32 +8,50 @@ namespace DemoApp.Kubernetes.Kubeconfigs;
 /// <summary>Reads YAML fields. A field is null if it is missing or its parent is not a mapping.</summary>
 internal static class YamlFields
 {
-    public static YamlNode? Child(this YamlNode? of, string name) =>
-        of is YamlMappingNode map && map.Children.TryGetValue(name, out var child) && !IsNull(child) ? child : null;
+    public static YamlNode? Child(this YamlNode? parent, string name)
+    {
+        if (parent is not YamlMappingNode map || !map.Children.TryGetValue(name, out var child))
+        {
+            return null;
+        }
 
-    public static IEnumerable<YamlNode> Items(this YamlNode? of, string name) => of.Child(name) is YamlSequenceNode items ? items : [];
+        return IsNull(child) ? null : child;
+    }
 
-    public static string? Text(this YamlNode? of, string name) => of.Child(name)?.Value();
+    public static IEnumerable<YamlNode> Items(this YamlNode? parent, string name) =>
+        parent.Child(name) is YamlSequenceNode items ? items : [];
 
-    public static bool IsTrue(this YamlNode? of, string name) => bool.TryParse(of.Text(name), out var value) && value;
+    public static string? Text(this YamlNode? parent, string name) => parent.Child(name)?.Value();
+
+    public static bool IsTrue(this YamlNode? parent, string name) => bool.TryParse(parent.Text(name), out var value) && value;
 
     public static string? Value(this YamlNode node) => node is YamlScalarNode scalar && !IsNull(node) ? scalar.Value : null;
 
-    public static Dictionary<string, string> Texts(this YamlNode? of) => of is YamlMappingNode map
+    public static Dictionary<string, string> Texts(this YamlNode? node) => node is YamlMappingNode map
         ? map.Where(pair => pair.Key.Value() is not null).ToDictionary(pair => pair.Key.Value()!, pair => pair.Value.Value() ?? "") : [];
 
     public static JsonNode? ToJson(this YamlNode node) => node switch
     {
         YamlMappingNode map => new JsonObject(map.Select(pair => KeyValuePair.Create(pair.Key.Value() ?? "", pair.Value.ToJson()))),
         YamlSequenceNode list => new JsonArray([.. list.Select(ToJson)]),
-        YamlScalarNode { Style: ScalarStyle.Plain } scalar when !IsNull(node) => Plain(scalar.Value!),
+        YamlScalarNode { Style: ScalarStyle.Plain } scalar when !IsNull(node) => ParseScalar(scalar.Value!),
         _ => node.Value(),
     };
 
-    private static JsonNode Plain(string value) =>
-        bool.TryParse(value, out var truth) ? truth
-        : long.TryParse(value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) ? number
-        : value;
+    private static JsonNode ParseScalar(string value)
+    {
+        if (bool.TryParse(value, out var boolean))
+        {
+            return boolean;
+        }
+
+        if (long.TryParse(value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number))
+        {
+            return number;
+        }
+
+        return value;
+    }
 
     /// <summary>YAML treats an unquoted null, ~ or empty value as null.</summary>
     private static bool IsNull(YamlNode node) =>
