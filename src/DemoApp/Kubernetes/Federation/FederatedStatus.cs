@@ -45,11 +45,16 @@ internal static class FederatedStatus
         FindService(tables) is { } service && !ManagedByLabel.IsOn(service) && !ManagedByLabel.IsMirrored(service);
 
     /// <summary>Returns whether the service has remote endpoints that only the product knows and Kubernetes does not list.</summary>
-    public static bool IsMeshed(ClusterConfig config, ClusterTables tables) =>
-        FindService(tables) is { } service
-            ? ManagedByLabel.IsMirrored(service) || IsGlobal(service)
-            : tables.Imports.Rows.ContainsKey(config.Service)
-                && ServiceEndpoints.FromSlices(ImportLabel, config.Service, tables.Slices).IsEmpty;
+    public static bool IsMeshed(ClusterConfig config, ClusterTables tables)
+    {
+        if (FindService(tables) is { } service)
+        {
+            return ManagedByLabel.IsMirrored(service) || IsGlobal(service);
+        }
+
+        var isImported = tables.Imports.Rows.ContainsKey(config.Service);
+        return isImported && ServiceEndpoints.FromSlices(ImportLabel, config.Service, tables.Slices).IsEmpty;
+    }
 
     /// <summary>
     /// Adds the endpoints that a mesh does not list to each federated service, taking them from testdb in the meshed clusters.
@@ -57,23 +62,29 @@ internal static class FederatedStatus
     public static ImmutableArray<ClusterSnapshot> Join(ImmutableArray<ClusterSnapshot> clusters)
     {
         var meshed = clusters.Where(cluster => cluster.IsMeshed).ToArray();
-        return meshed.Length == 0 ? clusters : [.. clusters.Select(cluster => !cluster.IsMeshed ? cluster : cluster with
+        if (meshed.Length == 0)
         {
-            Federated =
-            [
-                .. cluster.Federated ?? [],
-                .. from other in meshed
-                   from address in other.Endpoints
-                   where !(cluster.Federated ?? []).Any(listed => listed.Address == address)
-                   select new EndpointSnapshot(address, other.Name, true),
-            ],
-        })];
+            return clusters;
+        }
+
+        return [.. clusters.Select(cluster => cluster.IsMeshed ? WithMeshEndpoints(cluster, meshed) : cluster)];
     }
 
     /// <summary>Returns the Service testdb-federated, or else the Service that Linkerd has created under the database's name.</summary>
     public static V1ObjectMeta? FindService(ClusterTables tables) =>
         tables.Federated.Objects.FirstOrDefault()?.Metadata
         ?? tables.Mirrors.Objects.Select(service => service.Metadata).FirstOrDefault(ManagedByLabel.IsMirrored);
+
+    private static ClusterSnapshot WithMeshEndpoints(ClusterSnapshot cluster, ClusterSnapshot[] meshed)
+    {
+        var listed = cluster.Federated ?? [];
+        var unlisted =
+            from member in meshed
+            from address in member.Endpoints
+            where !listed.Any(endpoint => endpoint.Address == address)
+            select new EndpointSnapshot(address, member.Name, Ready: true);
+        return cluster with { Federated = [.. listed, .. unlisted] };
+    }
 
     private static ImmutableArray<EndpointSnapshot>? FindListed(ClusterTables tables) =>
         ServiceEndpoints.Find(ClusterConfig.Federated, tables.Slices, tables.Endpoints);
