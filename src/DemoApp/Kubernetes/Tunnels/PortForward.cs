@@ -67,7 +67,7 @@ internal static class PortForward
     private static async Task ReceiveAsync(WebSocket pod, Stream client, Action<string> onError, CancellationToken ct)
     {
         var channel = new byte[1];
-        HashSet<byte> begun = [];
+        HashSet<byte> startedChannels = [];
         while (pod.State == WebSocketState.Open)
         {
             await using var message = WebSocketStream.CreateReadableMessageStream(pod);
@@ -76,7 +76,7 @@ internal static class PortForward
                 continue;
             }
 
-            if (begun.Add(channel[0]))
+            if (startedChannels.Add(channel[0]))
             {
                 // Each channel begins with the port's number.
                 await message.ReadExactlyAsync(new byte[sizeof(ushort)], ct);
@@ -89,7 +89,8 @@ internal static class PortForward
             }
 
             var error = new byte[MaxErrorLength];
-            if (await message.ReadAtLeastAsync(error, error.Length, throwOnEndOfStream: false, ct) is > 0 and var length)
+            var length = await message.ReadAtLeastAsync(error, error.Length, throwOnEndOfStream: false, ct);
+            if (length > 0)
             {
                 onError(FindCause(Encoding.UTF8.GetString(error, 0, length)));
                 return;

@@ -28,12 +28,13 @@ internal sealed class ServiceTunnel : IDisposable
     private volatile Failure? lastRefusal;
     private volatile PodPort? slowPod;
     private volatile PodPort? preferred;
-    private int opened;
+    private int openedCount;
 
     /// <param name="open">Opens a port-forward, or throws <see cref="ApiAnswerException"/>.</param>
     public ServiceTunnel(Func<PodPort, CancellationToken, Task<WebSocket>> open, TimeProvider time, ILogger? logger = null)
     {
-        (this.open, this.time) = (open, time);
+        this.open = open;
+        this.time = time;
         boundary = new(logger);
         listener.Start();
         Endpoint = (IPEndPoint)listener.LocalEndpoint;
@@ -41,12 +42,21 @@ internal sealed class ServiceTunnel : IDisposable
 
     public IPEndPoint Endpoint { get; }
 
-    /// <summary>Why the last port-forward did not open. It is null if that one opened, or if its pod is gone.</summary>
+    /// <summary>Why the last port-forward did not open. It is null if it opened, or if its pod is gone.</summary>
     public string? Error => lastFailure is { } failure && pods.Contains(failure.Pod) ? failure.Reason : null;
 
-    /// <summary>What the node last said of a pod that has ended, or did not take the connection. The tunnel itself works then.</summary>
-    public string? Refusal =>
-        lastRefusal is (var pod, var reason) && pods.Contains(pod) ? $"the node reports for {pod.Pod}:{pod.Port}: {reason}" : null;
+    /// <summary>The node's last error for a pod that has ended or refused the connection. The tunnel itself works then.</summary>
+    public string? Refusal
+    {
+        get
+        {
+            if (lastRefusal is not { } refusal || !pods.Contains(refusal.Pod))
+            {
+                return null;
+            }
+            return $"the node reports for {refusal.Pod.Pod}:{refusal.Pod.Port}: {refusal.Reason}";
+        }
+    }
 
     /// <summary>Says that the last port-forward was slow to open, or still is. That is neither an error nor a refusal.</summary>
     public string? Delay => slowPod is { } pod && pods.Contains(pod) ? $"the port-forward to {pod.Pod} is slow to open" : null;
@@ -59,16 +69,13 @@ internal sealed class ServiceTunnel : IDisposable
     {
         pods = [.. ready.IsEmpty ? terminating : ready];
         firstPods.TrySetResult();
-        lastRefusal = Refusal is null ? null : lastRefusal;
-        slowPod = Delay is null ? null : slowPod;
-        if (Error is null)
+        ForgetProblemsOfRemovedPods();
+        foreach (var (client, pod) in connections)
         {
-            // The next pod of a StatefulSet has the same name, and must not inherit the failure.
-            lastFailure = null;
-        }
-        foreach (var (client, _) in connections.Where(connection => !ready.Concat(terminating).Contains(connection.Value)))
-        {
-            client.Dispose();
+            if (!ready.Contains(pod) && !terminating.Contains(pod))
+            {
+                client.Dispose();
+            }
         }
     }
 
@@ -93,23 +100,41 @@ internal sealed class ServiceTunnel : IDisposable
 
     public void Dispose() => listener.Dispose();
 
+    /// <summary>The next pod of a StatefulSet has the same name, and must not inherit its predecessor's problems.</summary>
+    private void ForgetProblemsOfRemovedPods()
+    {
+        if (Refusal is null)
+        {
+            lastRefusal = null;
+        }
+        if (Delay is null)
+        {
+            slowPod = null;
+        }
+        if (Error is null)
+        {
+            lastFailure = null;
+        }
+    }
+
     private async Task ForwardAsync(Socket client, CancellationToken ct)
     {
-        var ready = pods;
-        if ((Array.Find(ready, candidate => candidate == preferred) ?? ready.FirstOrDefault()) is not { } pod)
+        var candidates = pods;
+        if (candidates.Length == 0)
         {
             client.Close(timeout: 0);
             return;
         }
 
-        var openedBefore = Volatile.Read(ref opened);
+        var pod = Array.Find(candidates, candidate => candidate == preferred) ?? candidates[0];
+        var openedBefore = Volatile.Read(ref openedCount);
         try
         {
             client.NoDelay = true;
             await using var stream = new NetworkStream(client);
             connections[client] = pod;
             using var socket = await OpenAsync();
-            Interlocked.Increment(ref opened);
+            Interlocked.Increment(ref openedCount);
             lastFailure = null;
             await PortForward.RelayAsync(stream, socket, NoteRefusal, ct);
         }
@@ -121,9 +146,9 @@ internal sealed class ServiceTunnel : IDisposable
         }
         catch (ApiAnswerException e)
         {
-            PassOver();
+            PreferNextPod();
             // A port-forward that has opened meanwhile shows that the tunnel works.
-            if (Volatile.Read(ref opened) == openedBefore)
+            if (Volatile.Read(ref openedCount) == openedBefore)
             {
                 lastFailure = new(pod, e.Message);
             }
@@ -148,7 +173,7 @@ internal sealed class ServiceTunnel : IDisposable
             }
             else
             {
-                PassOver();
+                PreferNextPod();
                 slowPod = pod;
             }
             return await opening;
@@ -156,11 +181,11 @@ internal sealed class ServiceTunnel : IDisposable
 
         void NoteRefusal(string reason)
         {
-            PassOver();
+            PreferNextPod();
             lastRefusal = new(pod, reason);
         }
 
-        void PassOver() => preferred = ready[(Array.IndexOf(ready, pod) + 1) % ready.Length];
+        void PreferNextPod() => preferred = candidates[(Array.IndexOf(candidates, pod) + 1) % candidates.Length];
     }
 
     private sealed record Failure(PodPort Pod, string Reason);
