@@ -55,7 +55,8 @@ internal static partial class ClusterDiscovery
             return null;
         }
 
-        var wanted = entry.Rec ?? names.Find(name => names.Count == 1 || name == entry.Name);
+        var defaultRec = names.Count == 1 ? names[0] : names.Find(name => name == entry.Name);
+        var wanted = entry.Rec ?? defaultRec;
         if (wanted is null || !names.Contains(wanted))
         {
             var problem = wanted is null ? "several RedisEnterpriseClusters" : $"no RedisEnterpriseCluster named {wanted}";
@@ -70,7 +71,8 @@ internal static partial class ClusterDiscovery
     /// <returns>The entry with its database, or null after an error.</returns>
     internal static ClusterSettings? ChooseDatabase(ClusterSettings entry, ImmutableArray<FoundDatabase> databases, List<string> errors)
     {
-        var (space, wanted) = (entry.NamespaceOrDefault, entry.Database ?? entry.Redb);
+        var space = entry.NamespaceOrDefault;
+        var wanted = entry.Database ?? entry.Redb;
         if (wanted is null && databases.IsEmpty)
         {
             errors.Add($"{Describe(entry)} has no database in namespace {space}: no REDB, REAADB or database Service is visible. "
@@ -88,8 +90,8 @@ internal static partial class ClusterDiscovery
 
         // A name that was not found may still be right, because the account may not be permitted to list Services.
         var name = wanted ?? databases[0].Name;
-        var hasResource = databases.Contains(new(name, HasResource: true));
-        return entry with { Database = name, Redb = entry.Redb ?? (hasResource ? name : null) };
+        var foundRedb = databases.Contains(new(name, HasResource: true)) ? name : null;
+        return entry with { Database = name, Redb = entry.Redb ?? foundRedb };
     }
 
     /// <summary>
@@ -99,14 +101,15 @@ internal static partial class ClusterDiscovery
     {
         Func<ClusterSettings, string>[] schemes =
         [
-            entry =>
-                ToName(entry.Rec), entry => ToName(entry.Context), entry => $"cluster-{ConfigurationPath.GetSectionKey(entry.Section)}",
+            entry => ToName(entry.Rec),
+            entry => ToName(entry.Context),
+            entry => $"cluster-{ConfigurationPath.GetSectionKey(entry.Section)}",
         ];
         foreach (var scheme in schemes)
         {
-            var named =
-                entries.Select(entry => entry is { Discover: true, Name: null } ? entry with { Name = scheme(entry) } : entry).ToList();
-            if (named.All(entry => entry.Name != "") && named.DistinctBy(entry => entry.Name).Count() == named.Count)
+            var named = entries.Select(entry => NeedsName(entry) ? entry with { Name = scheme(entry) } : entry).ToList();
+            var areUnique = named.DistinctBy(entry => entry.Name).Count() == named.Count;
+            if (areUnique && named.All(entry => entry.Name != ""))
             {
                 return [.. named];
             }
@@ -114,6 +117,8 @@ internal static partial class ClusterDiscovery
 
         return entries;
     }
+
+    private static bool NeedsName(ClusterSettings entry) => entry is { Discover: true, Name: null };
 
     private static string? ReadContextNamespace(ClusterSettings entry)
     {
@@ -141,7 +146,8 @@ internal static partial class ClusterDiscovery
     /// <summary>Keeps the end, because the contexts of EKS and GKE end with the cluster's name.</summary>
     private static string ToName(string? text)
     {
-        var name = NotInName().Replace((text ?? "").Split('/')[^1].ToLowerInvariant(), "-");
+        var lastSegment = (text ?? "").Split('/')[^1];
+        var name = NotInName().Replace(lastSegment.ToLowerInvariant(), "-");
         return name[Math.Max(0, name.Length - MaxNameLength)..].Trim('-');
     }
 
