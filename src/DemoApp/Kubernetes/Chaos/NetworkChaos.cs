@@ -53,17 +53,19 @@ internal sealed partial record NetworkChaos(string Name, string Action, bool IsI
         var experiment = From(Plural, chaos, rec);
         var endsAtDatabase = chaos.Records.Where(record => IsDatabasePod(record, rec)).DistinctBy(record => record.SelectorKey).Count();
         var dropped = chaos.Status?.Conditions?.FirstOrDefault(condition => condition?.Type == "PacketsDropped");
+        var wasStopped = chaos.Records.Any() && chaos.Status?.Experiment?.DesiredPhase == "Stop";
+        var dropsAll = spec?.Action == "partition" || ParseNumber(spec?.Loss?.Loss) >= 100;
         return new(PlainText.Of(experiment.Name), PlainText.Of(spec?.Action ?? ""), experiment.IsInjected)
         {
             IsOwn = experiment.IsOwn,
             TouchesDatabase = experiment.TouchesDatabase,
             HasTarget = spec?.Target is not null,
             IsDeleted = chaos.Metadata.DeletionTimestamp is not null,
-            HasEnded = !experiment.IsInjected && chaos.Records.Any() && chaos.Status?.Experiment?.DesiredPhase == "Stop",
+            HasEnded = wasStopped && !experiment.IsInjected,
             Direction = spec?.Direction is "from" or "both" ? spec.Direction : "to",
             ExternalTargets = [.. spec?.ExternalTargets?.OfType<string>() ?? []],
             IsAtDatabase = endsAtDatabase == 1,
-            DropsAll = spec?.Action == "partition" || ParseNumber(spec?.Loss?.Loss) >= 100,
+            DropsAll = dropsAll,
             PacketsDropped = dropped is null ? null : dropped.Status == "True",
             LatencyMs = ParseMilliseconds(spec?.Delay?.Latency ?? ""),
             CreatedAt = chaos.Metadata.CreationTimestamp?.ToUniversalTime(),
