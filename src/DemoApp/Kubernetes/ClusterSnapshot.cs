@@ -10,15 +10,16 @@ namespace DemoApp.Kubernetes;
 
 /// <summary>What was last observed of one cluster. Immutable; every observation makes a new one.</summary>
 /// <param name="Kubectl">How kubectl reaches it: <c>kubectl --context demo-clustera -n redis</c>.</param>
-/// <param name="Connected">Whether its API server answered the last question.</param>
+/// <param name="Connected">Whether its API server answered the last probe.</param>
 /// <param name="ObservedAt">When all of its data was last known to be current; null before the first answer.</param>
-/// <param name="Error">Why it does not answer; null while it does.</param>
-/// <param name="Rec">Null: there is none.</param>
+/// <param name="Error">Why its API server does not answer. Null while it answers.</param>
+/// <param name="Rec">Its RedisEnterpriseCluster. Null if there is none.</param>
 /// <param name="Endpoints">Ready addresses of the testdb service, host:port.</param>
 /// <param name="Federated">
-/// Addresses behind the federated service, as far as Kubernetes lists them; null: there is no such service, or nobody wrote its endpoints yet.
+/// The addresses behind the federated service, as far as Kubernetes lists them. Null if there is no such service, or if nobody has
+/// written its endpoints yet.
 /// </param>
-/// <param name="Route">The service its page is to use, as its ConfigMap says, verbatim; null: not read yet.</param>
+/// <param name="Route">The service that its shop is to use, verbatim from its ConfigMap. Null until that has been read.</param>
 internal sealed record ClusterSnapshot(
     string Name,
     string Kubectl,
@@ -76,22 +77,22 @@ internal sealed record ClusterSnapshot(
 
     public bool IsCurrent => Connected && Stale.IsEmpty;
 
-    /// <summary>The rights that its watches lack.</summary>
+    /// <summary>The permissions that its watches lack.</summary>
     public ImmutableArray<AccessAnswer> NotAllowed { get; init; } = [];
 
     /// <summary>
-    /// All that is watched was listed, or may not be: that there is no rec or no pod is then known. At a start one watch comes in
-    /// before the other.
+    /// Whether each watched resource has been listed, or is forbidden. Only then is it known that a rec or a pod does not exist, because
+    /// at the start the watches report one after the other.
     /// </summary>
     public bool IsListed { get; init; }
 
-    /// <summary>The databases of its rec; empty also where they may not be seen.</summary>
+    /// <summary>The databases of its rec. It is also empty if the account may not list them.</summary>
     public ImmutableArray<DatabaseSnapshot> Databases { get; init; } = [];
 
-    /// <summary>What it has to federate services with; null: not known.</summary>
+    /// <summary>The installed federation products. Null if they are not known.</summary>
     public ImmutableArray<FederationApi>? Federations { get; init; }
 
-    /// <summary>Its federated service is there, and DemoApp did not make it: it is not DemoApp's to delete.</summary>
+    /// <summary>Whether the federated service was created by someone else, so that DemoApp must not delete it.</summary>
     public bool IsFederatedByOthers { get; init; }
 
     /// <summary>Whether the Service testdb-federated exists and was created by DemoApp or from its manifest.</summary>
@@ -115,7 +116,9 @@ internal sealed record ClusterSnapshot(
     public int? CountEndpoints(string route)
     {
         // An empty list proves nothing if it cannot be read, or if the database is not in this cluster.
-        if (!IsCurrent || !IsListed || Rec is null || NotAllowed.Any(answer => answer.Need.Resource is "endpointslices" or "endpoints"))
+        var mayReadEndpoints = !NotAllowed.Any(answer => answer.Need.Resource is "endpointslices" or "endpoints");
+        var areEndpointsKnown = IsCurrent && IsListed && mayReadEndpoints;
+        if (!areEndpointsKnown || Rec is null)
         {
             return null;
         }
@@ -146,8 +149,11 @@ internal sealed record ClusterSnapshot(
         (Connected, Error, IsListed) == (other.Connected, other.Error, other.IsListed)
         && Stale.SequenceEqual(other.Stale) && NotAllowed.SequenceEqual(other.NotAllowed);
 
+    /// <summary>Creates the snapshot of a cluster that has not been observed yet.</summary>
     public static ClusterSnapshot Unseen(ClusterConfig config) =>
-        new(config.Name, config.Kubectl, false, null, null, null, TableSnapshot.Empty, [], [], null, null)
+        new(
+            config.Name, config.Kubectl, Connected: false, ObservedAt: null, Error: null, Rec: null, TableSnapshot.Empty,
+            Pods: [], Endpoints: [], Federated: null, Route: null)
         {
             Database = config.Database,
             Service = config.Service,
@@ -181,7 +187,7 @@ internal sealed record RecSnapshot(
     [JsonIgnore]
     public bool IsStartingPods => IsRecovering || State == "Initializing";
 
-    /// <summary>Its pods are up: also while the operator replaces them one by one.</summary>
+    /// <summary>Whether its pods are up. That includes a rolling update.</summary>
     [JsonIgnore]
     public bool IsUp => State is "Running" or RollingUpdate;
 
@@ -191,7 +197,7 @@ internal sealed record RecSnapshot(
     /// <summary>How many nodes the cluster is to have; null: its spec does not say.</summary>
     public int? Nodes { get; init; }
 
-    /// <summary>Grows with every change of its spec.</summary>
+    /// <summary>metadata.generation, which grows with every change of the spec.</summary>
     [JsonIgnore]
     public long? Generation { get; init; }
 
@@ -221,7 +227,7 @@ internal sealed record EndpointSnapshot(string Address, string? Target, bool Rea
 /// <param name="Ready">Ready containers of all, such as <c>1/2</c>.</param>
 internal sealed record PodSnapshot(string Name, string Ready, string Status, string Restarts, string Age, DateTimeOffset? CreatedAt)
 {
-    /// <summary>Tells a pod from the one that had its name before.</summary>
+    /// <summary>Distinguishes the pod from an earlier pod of the same name.</summary>
     public string? Uid { get; init; }
 
     public bool IsNode { get; init; }
@@ -238,6 +244,6 @@ internal sealed record PodSnapshot(string Name, string Ready, string Status, str
     /// <summary>When the pod became unready, according to its status; null if it is ready or its status does not say.</summary>
     public DateTimeOffset? UnreadySince { get; init; }
 
-    /// <summary>Every container of it is ready.</summary>
+    /// <summary>Whether the pod is running, and all its containers are ready.</summary>
     public bool IsReady => Ready.Split('/') is [var ready, var all] && ready == all && Status == "Running";
 }

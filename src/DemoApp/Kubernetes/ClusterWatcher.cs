@@ -45,7 +45,8 @@ internal sealed partial class ClusterWatcher(ClusterApi api, TimeProvider time, 
         }
         await foreach (var report in inbox.Reader.ReadAllAsync(CancellationToken.None))
         {
-            if (!boundary.Run($"the snapshot of {config.Name}", () => Apply(report)))
+            var wasApplied = boundary.Run($"the snapshot of {config.Name}", () => Apply(report));
+            if (!wasApplied)
             {
                 MarkStale();
             }
@@ -59,7 +60,12 @@ internal sealed partial class ClusterWatcher(ClusterApi api, TimeProvider time, 
     /// <summary>Repeats the discovery of federation products, and returns when the result is in the snapshot.</summary>
     public async Task RediscoverAsync(CancellationToken ct)
     {
-        if (!current.Connected || await discovery.TryFindAsync(ct) is not { } found)
+        if (!current.Connected)
+        {
+            return;
+        }
+
+        if (await discovery.TryFindAsync(ct) is not { } found)
         {
             return;
         }
@@ -73,7 +79,8 @@ internal sealed partial class ClusterWatcher(ClusterApi api, TimeProvider time, 
 
     private void Apply(Report report)
     {
-        var (before, tablesBefore) = (current, reports.Tables);
+        var before = current;
+        var tablesBefore = reports.Tables;
         reports = report.Update(reports);
         current = SnapshotBuilder.Build(before, config, reports);
         if (reports.Tables != tablesBefore || !current.HasSameSyncState(before))
@@ -121,12 +128,14 @@ internal sealed partial class ClusterWatcher(ClusterApi api, TimeProvider time, 
         StartSource("API discovery", token => discovery.PollAsync(found => Post(state => WithFederations(state, found)), token), ct);
     }
 
+    /// <summary>Starts the sources that are needed only after something has been observed.</summary>
     private void StartLaterSources(CancellationToken ct)
     {
         StartFederationWatches(ct);
         if (recSearch is null && current is { IsListed: true, Rec: null })
         {
-            sources.Add(recSearch = boundary.RunAsync($"the search for recs in {config.Name}", () => SearchRecsAsync(current, ct), ct));
+            recSearch = boundary.RunAsync($"the search for recs in {config.Name}", () => SearchRecsAsync(current, ct), ct);
+            sources.Add(recSearch);
         }
     }
 
@@ -182,6 +191,7 @@ internal sealed partial class ClusterWatcher(ClusterApi api, TimeProvider time, 
 
     private void Post(Func<ClusterReports, ClusterReports> update) => inbox.Writer.TryWrite(new(update));
 
+    /// <param name="found">Null if the discovery has failed. The last result then stays.</param>
     private static ClusterReports WithFederations(ClusterReports state, ImmutableArray<FederationApi>? found)
     {
         if (found is null || state.Tables.Federations?.SequenceEqual(found.Value) == true)
@@ -192,6 +202,7 @@ internal sealed partial class ClusterWatcher(ClusterApi api, TimeProvider time, 
         return state with { IsDiscovered = true, Tables = state.Tables with { Federations = found } };
     }
 
+    /// <param name="Applied">Is completed when the loop has processed the report.</param>
     private sealed record Report(Func<ClusterReports, ClusterReports> Update, TaskCompletionSource? Applied = null);
 
     private static partial class Log

@@ -37,7 +37,8 @@ internal sealed record DatabaseSnapshot(string Name, bool IsPersistent, bool IsA
     {
         // The operator disables persistence and replication by default.
         var persistence = redb?.Settings.Persistence ?? reaadb?.Settings.Persistence ?? "disabled";
-        return new(PlainText.Of(name), persistence != "disabled", reaadb is not null || redb?.Settings.ActiveActive is not null)
+        var isActiveActive = reaadb is not null || redb?.Settings.ActiveActive is not null;
+        return new(PlainText.Of(name), IsPersistent: persistence != "disabled", isActiveActive)
         {
             HasReplica = redb?.Settings.Replication ?? reaadb?.Settings.Replication ?? false,
             IsPending = redb?.Status?.Status == "pending",

@@ -20,12 +20,12 @@ internal static class PodExec
     public static async Task RunAsync(ApiCalls calls, string pod, IEnumerable<string> command, Action<string> onLine, CancellationToken ct)
     {
         var config = calls.Config;
+        var lastLine = "";
         try
         {
             using var socket = await OpenAsync(calls, pod, command, ct);
-            var last = "";
-            var status = await ReadAsync(socket, line => onLine(last = line), ct);
-            if (FindFailure($"{string.Join(' ', command)} in {pod}", status, last) is { } failure)
+            var status = await ReadAsync(socket, OnLine, ct);
+            if (FindFailure($"{string.Join(' ', command)} in {pod}", status, lastLine) is { } failure)
             {
                 throw new ApiAnswerException(failure);
             }
@@ -35,13 +35,18 @@ internal static class PodExec
         {
             throw new ApiAnswerException($"{config.Name} refused the exec: {refusal.Message}", e);
         }
-        catch (Exception e)
-            when (!ct.IsCancellationRequested && e is WebSocketException or IOException or HttpRequestException or TimeoutException)
+        catch (Exception e) when (!ct.IsCancellationRequested && IsConnectionError(e))
         {
             throw new ApiAnswerException($"the exec in {config.Name}/{pod} failed: {e.GetBaseException().Message}", e)
             {
                 IsReplyLost = true,
             };
+        }
+
+        void OnLine(string line)
+        {
+            lastLine = line;
+            onLine(line);
         }
     }
 
@@ -55,7 +60,8 @@ internal static class PodExec
         {
             return null;
         }
-        if (lastLine.Length > 0 && status is null or { Reason: "NonZeroExitCode" })
+        var mayHaveStarted = status is null or { Reason: "NonZeroExitCode" };
+        if (mayHaveStarted && lastLine.Length > 0)
         {
             return lastLine;
         }
@@ -75,7 +81,8 @@ internal static class PodExec
     /// <returns>The JSON of the command's status; empty if the server sent none.</returns>
     internal static async Task<string> ReadAsync(WebSocket socket, Action<string> onLine, CancellationToken ct)
     {
-        var (output, errors) = (new LineSplitter(onLine), new LineSplitter(onLine));
+        var output = new LineSplitter(onLine);
+        var errors = new LineSplitter(onLine);
         var status = "";
         while (status.Length == 0 && await ReceiveAsync(socket, ct) is { } message)
         {
@@ -96,6 +103,9 @@ internal static class PodExec
         errors.EndLine();
         return status;
     }
+
+    private static bool IsConnectionError(Exception error) =>
+        error is WebSocketException or IOException or HttpRequestException or TimeoutException;
 
     /// <exception cref="TimeoutException">The handshake did not end in time.</exception>
     private static async Task<WebSocket> OpenAsync(ApiCalls calls, string pod, IEnumerable<string> command, CancellationToken ct)

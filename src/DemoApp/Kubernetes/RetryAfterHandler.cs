@@ -12,10 +12,16 @@ internal sealed class RetryAfterHandler(TimeProvider time) : DelegatingHandler
     private static readonly TimeSpan MaxDelay = TimeSpan.FromSeconds(30);
 
     /// <returns>The delay that the server asks for, capped; null if the response asks for no retry.</returns>
-    public static TimeSpan? WaitOf(HttpResponseMessage response) =>
-        response.StatusCode is HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable
-        && response.Headers.RetryAfter?.Delta is { } wait
-            ? wait < MaxDelay ? wait : MaxDelay : null;
+    public static TimeSpan? WaitOf(HttpResponseMessage response)
+    {
+        var isBusy = response.StatusCode is HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable;
+        if (!isBusy || response.Headers.RetryAfter?.Delta is not { } wait)
+        {
+            return null;
+        }
+
+        return wait < MaxDelay ? wait : MaxDelay;
+    }
 
     protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
     {

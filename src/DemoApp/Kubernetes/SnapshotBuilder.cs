@@ -16,6 +16,7 @@ internal static class SnapshotBuilder
     {
         var tables = reports.Tables;
         var endpoints = ServiceEndpoints.Find(config.Service, tables.Slices, tables.Endpoints) ?? [];
+        var readyEndpoints = endpoints.Where(endpoint => endpoint.Ready).ToArray();
 
         // Changes come from the watch alone. The probe's table only keeps the rec's age current.
         var recs = reports.Probe.Recs.HasSameObjects(tables.Recs) ? reports.Probe.Recs : tables.Recs;
@@ -24,9 +25,9 @@ internal static class SnapshotBuilder
             Rec = tables.Recs.Find(config.Rec) is { } rec ? BuildRec(rec) : null,
             RecTable = BuildTable(recs),
             Pods = BuildPods(tables.Pods),
-            Endpoints = [.. endpoints.Where(endpoint => endpoint.Ready).Select(endpoint => endpoint.Address)],
-            ReadyPods = [.. endpoints.Where(endpoint => endpoint.Ready).SelectMany(ToPodPort)],
-            TerminatingPods = [.. endpoints.Where(endpoint => endpoint.ServesWhileTerminating).SelectMany(ToPodPort)],
+            Endpoints = [.. readyEndpoints.Select(endpoint => endpoint.Address)],
+            ReadyPods = [.. ToPodPorts(readyEndpoints)],
+            TerminatingPods = [.. ToPodPorts(endpoints.Where(endpoint => endpoint.ServesWhileTerminating))],
             OtherRecs = tables.OtherRecs,
             Federated = FederatedStatus.EndpointsOf(config, tables),
             FederatedBy = FederatedStatus.FindProduct(config, tables),
@@ -48,23 +49,38 @@ internal static class SnapshotBuilder
     {
         var probe = reports.Probe;
         var stale = reports.Stale.ToImmutableArray();
-
-        // After an outage, the watches have until the next probe to list again. Until then their errors are part of that outage.
-        var isCatchingUp = !before.Connected && probe.PreviousError is not null && !stale.IsEmpty;
-        var isConnected = probe.IsReachable && !isCatchingUp;
-        return before with
+        var snapshot = before with
         {
-            Connected = isConnected,
-            Error = isCatchingUp ? probe.PreviousError : probe.Error,
-            ObservedAt = isConnected ? reports.ObservedAt : before.ObservedAt,
-            Stale = isConnected ? stale : [],
             IsListed = before.IsListed || reports.IsListed,
             NotAllowed = [.. reports.MissingPermissions.Select(need => new AccessAnswer(need, config.Name, config.Namespace, false, null))],
         };
+
+        // After an outage, the watches have until the next probe to list again. Until then their errors are part of that outage.
+        var isCatchingUp = !before.Connected && probe.PreviousError is not null && !stale.IsEmpty;
+        if (isCatchingUp)
+        {
+            return snapshot with { Connected = false, Error = probe.PreviousError, Stale = [] };
+        }
+
+        if (!probe.IsReachable)
+        {
+            return snapshot with { Connected = false, Error = probe.Error, Stale = [] };
+        }
+
+        return snapshot with { Connected = true, Error = probe.Error, Stale = stale, ObservedAt = reports.ObservedAt };
     }
 
-    private static PodPort[] ToPodPort(EndpointSnapshot endpoint) =>
-        endpoint.Target is { } pod && IPEndPoint.TryParse(endpoint.Address, out var address) ? [new(pod, address.Port)] : [];
+    /// <summary>Leaves out the endpoints that name no pod, or whose address is not an IP address.</summary>
+    private static IEnumerable<PodPort> ToPodPorts(IEnumerable<EndpointSnapshot> endpoints)
+    {
+        foreach (var endpoint in endpoints)
+        {
+            if (endpoint.Target is { } pod && IPEndPoint.TryParse(endpoint.Address, out var address))
+            {
+                yield return new PodPort(pod, address.Port);
+            }
+        }
+    }
 
     private static ImmutableArray<DatabaseSnapshot> BuildDatabases(ClusterConfig config, ClusterTables tables)
     {
