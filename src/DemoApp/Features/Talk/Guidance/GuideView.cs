@@ -43,7 +43,7 @@ internal sealed record GuideView(ImmutableArray<GuideEntry> Steps, ImmutableArra
             { Lessons: { } menu } => Continue(menu),
             _ => WithoutEvidentAdvice(new Guide(cluster, world, stop).Next(shown)),
         };
-        var isUnderWay = !world.Running.IsEmpty || world.DiagnoseAll().Any(IsFailing);
+        var isUnderWay = !world.Running.IsEmpty || world.DiagnoseAll().Any(HasIncidentOrDowntime);
         var isAtStart = !isUnderWay && shown is { Screen: Screen.Live, Phase: OutagePhase.Healthy } && StateDrift.Of(world).IsEmpty;
         var hidesStartOver = isAtStart || next.Action == Guide.StartOver;
         var offersStory = shown.Screen == Screen.Live && !isUnderWay && stop is null;
@@ -62,7 +62,7 @@ internal sealed record GuideView(ImmutableArray<GuideEntry> Steps, ImmutableArra
         };
     }
 
-    private static bool IsFailing(ClusterDiagnosis diagnosis) =>
+    private static bool HasIncidentOrDowntime(ClusterDiagnosis diagnosis) =>
         diagnosis.OpenIncident is not null || diagnosis.Facts.IsShopDown || diagnosis.Facts.IsDatabaseDown;
 
     /// <summary>A step without a button is refused, and keeps its reason.</summary>
