@@ -23,10 +23,14 @@ internal sealed record Arguments(List<string> Words, List<string> Settings, List
         for (var i = 0; i < args.Count; i++)
         {
             var word = args[i];
+            var next = args.ElementAtOrDefault(i + 1);
             var parts = word.Split('=', 2);
+            var isLongOption = word is ['-', '-', ..];
+            var hasDash = word is ['-', ..];
+            var hasSlash = word is ['/', ..];
             if (known.FirstOrDefault(option => option.Name.Equals(parts[0], StringComparison.OrdinalIgnoreCase)) is Option<string[]> flag)
             {
-                var takesNext = parts.Length == 1 && args.ElementAtOrDefault(i + 1) is [not '-', ..];
+                var takesNext = parts.Length == 1 && next is [not '-', ..];
                 split.AddFlag(flag, takesNext ? args[++i] : parts.ElementAtOrDefault(1));
             }
             else if (RedisUrl.HasScheme(word) || RedisUrl.OccursIn(parts[0]))
@@ -34,25 +38,23 @@ internal sealed record Arguments(List<string> Words, List<string> Settings, List
                 split.Errors.Add("A URL needs its flag: write --redis URL. It is not repeated here, because it may contain a password.");
             }
             // After the command manifests, "/tmp/a=b" is a folder.
-            else if (options.Contains(word) || (split.Words.Contains(ManifestsCommand.CommandName) && word is not ['-', ..]))
+            else if (options.Contains(word) || (split.Words.Contains(ManifestsCommand.CommandName) && !hasDash))
             {
                 split.Words.Add(word);
             }
-            else if (word.Contains('=') && word is ['-', '-', ..] or not ['-', ..])
+            else if (word.Contains('=') && (isLongOption || !hasDash))
             {
                 split.Settings.Add(word);
             }
-            else if (word is not ['-' or '/', ..])
+            else if (!hasDash && !hasSlash)
             {
                 split.Words.Add(word);
             }
-            else if (word is ['-', '-', ..] && !IsFlagValue(args.ElementAtOrDefault(i + 1))
-                && settings.Any(setting => setting.IsFlag && setting.Name.Equals(word[2..], StringComparison.OrdinalIgnoreCase)))
+            else if (isLongOption && IsFlagSetting(word[2..], settings) && !IsFlagValue(next))
             {
                 split.Settings.Add($"{word}=true");
             }
-            else if (word is ['-', '-', ..] or ['/', ..]
-                && args.ElementAtOrDefault(i + 1) is { } value and not ['-', '-', ..] && !options.Contains(value))
+            else if ((isLongOption || hasSlash) && IsSettingValue(next, options))
             {
                 split.Settings.AddRange(word, args[++i]);
             }
@@ -77,6 +79,11 @@ internal sealed record Arguments(List<string> Words, List<string> Settings, List
         }
     }
 
+    private static bool IsFlagSetting(string name, IReadOnlyList<Setting> settings) =>
+        settings.Any(setting => setting.IsFlag && setting.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
+
+    private static bool IsSettingValue(string? next, string[] options) => next is not (null or ['-', '-', ..]) && !options.Contains(next);
+
     /// <summary>Any plain word counts, so that <c>--Lab:Reset no</c> is an error and deletes nothing.</summary>
     private static bool IsFlagValue(string? next) => next is not (null or ['-' or '/', ..]) && !next.Contains('=');
 
@@ -87,7 +94,9 @@ internal sealed record Arguments(List<string> Words, List<string> Settings, List
         {
             return $"{word} has no value. Write --{name}=VALUE.";
         }
-        var nearest = Spelling.FindNearest(name, [.. options.Where(o => o is ['-', '-', ..]).Select(o => o[2..]), .. settings]);
-        return $"{word} is neither an option nor a setting. {(nearest is null ? "See demoapp --help." : $"Did you mean --{nearest}?")}";
+        var longOptions = options.Where(option => option is ['-', '-', ..]).Select(option => option[2..]);
+        var nearest = Spelling.FindNearest(name, [.. longOptions, .. settings]);
+        var advice = nearest is null ? "See demoapp --help." : $"Did you mean --{nearest}?";
+        return $"{word} is neither an option nor a setting. {advice}";
     }
 }

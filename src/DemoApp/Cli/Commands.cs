@@ -17,6 +17,8 @@ internal static class Commands
         string[] args, IReadOnlyList<Setting> settings, Func<StartOptions, Task> serve, Func<AppTestOptions, Task<int>> test,
         TextWriter? output = null, TextWriter? error = null)
     {
+        output ??= Console.Out;
+        error ??= Console.Error;
         if (args is ["help" or "--help" or "-h", TestCommand.CommandName, ..])
         {
             args = [TestCommand.CommandName, "--help"];
@@ -24,8 +26,15 @@ internal static class Commands
         if (args is [TestCommand.CommandName, .. var testArguments])
         {
             // This command takes no settings, and has exit codes of its own.
-            return TestCommand.RunAsync(testArguments, test, output ?? Console.Out, error ?? Console.Error);
+            return TestCommand.RunAsync(testArguments, test, output, error);
         }
+        return RunDemoAsync(args, settings, serve, output, error);
+    }
+
+    /// <summary>Runs any command but <c>test</c>.</summary>
+    private static Task<int> RunDemoAsync(
+        string[] args, IReadOnlyList<Setting> settings, Func<StartOptions, Task> serve, TextWriter output, TextWriter error)
+    {
         var folders = AppFolders.Find(AppContext.BaseDirectory);
         var (room, force, list, version) = (Switch("--room"), Switch("--force"), Switch("--list"), Switch("--version"));
         var help = new HelpOption("--help", "-h", "-?", "/?") { Action = new HelpAction(folders) };
@@ -34,24 +43,19 @@ internal static class Commands
         var flags = new TargetFlags();
         Array.ForEach(flags.Options, root.Add);
         var arguments = Arguments.Split(args, root.Options, settings);
-        var manifests = new ManifestsCommand(force, hasSettings: () => arguments.Settings.Count > 0);
-        var drill = new DrillCommand(list, async (result, options) =>
-        {
-            await serve(new(folders, arguments.Settings, result.GetValue(room)) { Drill = options });
-            return Environment.ExitCode;
-        });
+
         var check = new Command("check");
-        check.SetAction(async (_, _) =>
-        {
-            await serve(new(folders, arguments.Settings, Room: false) { IsCheck = true });
-            return Environment.ExitCode;
-        });
+        check.SetAction((_, _) => ServeAsync(new(folders, arguments.Settings, Room: false) { IsCheck = true }));
+        var drill = new DrillCommand(
+            list, (result, options) => ServeAsync(new(folders, arguments.Settings, result.GetValue(room)) { Drill = options }));
+        var manifests = new ManifestsCommand(force, hasSettings: () => arguments.Settings.Count > 0);
+        var versionCommand = new Command("version") { TreatUnmatchedTokensAsErrors = false };
+        versionCommand.SetAction(PrintVersion);
         root.Add(check);
         root.Add(drill);
         root.Add(manifests);
         root.Add(new Command("help") { Action = help.Action, TreatUnmatchedTokensAsErrors = false });
-        root.Add(new Command("version") { TreatUnmatchedTokensAsErrors = false });
-        root.Subcommands[^1].SetAction(PrintVersion);
+        root.Add(versionCommand);
         root.SetAction(async (result, _) =>
         {
             if (result.GetValue(version))
@@ -59,8 +63,7 @@ internal static class Commands
                 return PrintVersion(result);
             }
             arguments.Unknown.ForEach(message => result.InvocationConfiguration.Error.WriteLine($"Ignored: {message}"));
-            await serve(new(folders, arguments.Settings, result.GetValue(room)));
-            return Environment.ExitCode;
+            return await ServeAsync(new(folders, arguments.Settings, result.GetValue(room)));
         });
 
         var parsed = root.Parse(arguments.Words, new() { ResponseFileTokenReplacer = null });
@@ -69,28 +72,54 @@ internal static class Commands
         // The host handles Ctrl-C and SIGTERM, and the caller reports exceptions.
         var invocation = parsed.InvocationConfiguration;
         (invocation.ProcessTerminationTimeout, invocation.EnableDefaultExceptionHandler) = (null, false);
-        (invocation.Output, invocation.Error) = (output ?? Console.Out, error ?? Console.Error);
+        (invocation.Output, invocation.Error) = (output, error);
+
         var command = parsed.CommandResult.Command;
-        if (parsed.GetValue(force) && command != manifests)
-        {
-            arguments.Unknown.Add($"{force.Name} only works with the {manifests.Name} command.");
-        }
-        if (parsed.GetValue(list) && command != drill)
-        {
-            arguments.Unknown.Add($"{list.Name} only works with the {drill.Name} command.");
-        }
+        AllowOnlyWith(force, manifests);
+        AllowOnlyWith(list, drill);
         List<string> errors = [.. arguments.Errors, .. arguments.Unknown];
-        // The library takes a first word in brackets for a directive, and drops it.
-        var unknownWords = arguments.Words is [['[', ..] directive, ..] ? [directive] : parsed.GetValue(unknownCommand);
-        if (unknownWords is [var word, ..])
+        var commandError = DescribeUnknownCommand(root, arguments.Words, parsed, unknownCommand);
+        if (commandError is not null)
         {
-            var names = string.Join(", ", root.Subcommands.Select(known => known.Name).Prepend(TestCommand.CommandName));
-            errors.Insert(0, $"'{word}' is not a command. Commands: {names}. Without one, the demo starts. See --help.");
+            errors.Insert(0, commandError);
         }
+
+        var startsDemo = command == root && !parsed.GetValue(version) && commandError is null;
         // Unknown options do not stop the demo's start, because the first release started with them.
-        var starts = command == root && !parsed.GetValue(version) && unknownWords is null or [] && arguments.Errors.Count == 0;
-        return errors.Count == 0 || starts || parsed.GetResult(help) is not null
-            ? parsed.InvokeAsync(invocation) : Task.FromResult(parsed.Fail(errors));
+        var canRun = startsDemo ? arguments.Errors.Count == 0 : errors.Count == 0;
+        if (canRun || parsed.GetResult(help) is not null)
+        {
+            return parsed.InvokeAsync(invocation);
+        }
+        return Task.FromResult(parsed.Fail(errors));
+
+        async Task<int> ServeAsync(StartOptions start)
+        {
+            await serve(start);
+            return Environment.ExitCode;
+        }
+
+        void AllowOnlyWith(Option<bool> option, Command owner)
+        {
+            if (parsed.GetValue(option) && command != owner)
+            {
+                arguments.Unknown.Add($"{option.Name} only works with the {owner.Name} command.");
+            }
+        }
+    }
+
+    /// <returns>Null if the command is known, or if there is none.</returns>
+    private static string? DescribeUnknownCommand(Command root, List<string> words, ParseResult parsed, Argument<string[]> unknownCommand)
+    {
+        // The library takes a first word in brackets for a directive, and drops it.
+        var word = words is [['[', ..] directive, ..] ? directive : parsed.GetValue(unknownCommand)?.FirstOrDefault();
+        if (word is null)
+        {
+            return null;
+        }
+
+        var names = string.Join(", ", root.Subcommands.Select(known => known.Name).Prepend(TestCommand.CommandName));
+        return $"'{word}' is not a command. Commands: {names}. Without one, the demo starts. See --help.";
     }
 
     /// <returns>The exit code 0.</returns>

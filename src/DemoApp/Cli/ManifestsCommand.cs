@@ -15,9 +15,15 @@ internal sealed class ManifestsCommand : Command
     {
         var folders = new Argument<string[]>("DIR");
         Arguments.Add(folders);
-        SetAction(result => result.GetValue(folders) is not [_, _, ..] && !hasSettings()
-            ? Write(result, result.GetValue(folders)?.FirstOrDefault() ?? "k8s", result.GetValue(force))
-            : result.Fail($"{CommandName} takes one folder and --force. Write: demoapp {CommandName} [DIR] [--force]"));
+        SetAction(result =>
+        {
+            var named = result.GetValue(folders) ?? [];
+            if (named.Length > 1 || hasSettings())
+            {
+                return result.Fail($"{CommandName} takes one folder and --force. Write: demoapp {CommandName} [DIR] [--force]");
+            }
+            return Write(result, named.FirstOrDefault() ?? "k8s", result.GetValue(force));
+        });
     }
 
     private static int Write(ParseResult result, string folder, bool force)
@@ -26,7 +32,11 @@ internal sealed class ManifestsCommand : Command
         {
             folder = Path.GetFullPath(AppFolders.ExpandHome(folder));
             var changed = ManifestFiles.Write(folder, force);
-            return changed.Count == 0 ? result.Print($"The manifests are in {folder}") : result.Fail(
+            if (changed.Count == 0)
+            {
+                return result.Print($"The manifests are in {folder}");
+            }
+            return result.Fail(
             [
                 .. changed.Select(file => $"{file} differs from this version's."),
                 "Nothing was written. Choose another folder, or overwrite these files with --force.",

@@ -54,7 +54,8 @@ internal static partial class SettingsHelp
         var room = Width - Indent.Length;
         while (paragraph.Length > 0)
         {
-            var end = paragraph.Length > room && paragraph.LastIndexOf(' ', room) is > 0 and var space ? space : paragraph.Length;
+            var lastSpace = paragraph.Length > room ? paragraph.LastIndexOf(' ', room) : -1;
+            var end = lastSpace > 0 ? lastSpace : paragraph.Length;
             text.Append(Indent).Append(paragraph[..end]).Append('\n');
             paragraph = paragraph[end..].TrimStart();
         }

@@ -18,69 +18,94 @@ internal static partial class TestArguments
 {
     private static readonly TimeSpan MaxDuration = TimeSpan.FromHours(1);
 
-    public static string[] ParseUrls(ArgumentResult result) =>
-    [
-        .. result.Tokens.Select(token => token.Value).Distinct().Select(text =>
-            Uri.TryCreate(RequestTemplate.Fill(text, 0), UriKind.Absolute, out var uri) && uri.Scheme is "http" or "https"
-                ? text : Refuse<string>(result, text, "an address such as http://localhost:5000/cart")).OfType<string>(),
-    ];
+    public static string[] ParseUrls(ArgumentResult result)
+    {
+        List<string> urls = [];
+        foreach (var text in result.Tokens.Select(token => token.Value).Distinct())
+        {
+            if (Uri.TryCreate(RequestTemplate.Fill(text, 0), UriKind.Absolute, out var uri) && uri.Scheme is "http" or "https")
+            {
+                urls.Add(text);
+            }
+            else
+            {
+                Refuse<string>(result, text, "an address such as http://localhost:5000/cart");
+            }
+        }
+        return [.. urls];
+    }
 
-    public static HttpMethod? ParseMethod(ArgumentResult result) => Text(result) is [_, ..] text && text.All(char.IsAsciiLetter)
-        ? HttpMethod.Parse(text) : Refuse<HttpMethod>(result, Text(result), "a method such as POST");
+    public static HttpMethod? ParseMethod(ArgumentResult result)
+    {
+        var text = Text(result);
+        var isWord = text.Length > 0 && text.All(char.IsAsciiLetter);
+        return isWord ? HttpMethod.Parse(text) : Refuse<HttpMethod>(result, text, "a method such as POST");
+    }
 
     public static KeyValuePair<string, string>[] ParseHeaders(ArgumentResult result) =>
-    [
-        .. result.Tokens.Select(token => Header().Match(token.Value) is { Success: true } header
-            ? new(header.Groups[1].Value, header.Groups[2].Value)
-            : Refuse<KeyValuePair<string, string>>(result, token.Value, "'NAME: VALUE' in ASCII, such as 'Accept: text/html'")),
-    ];
+        [.. result.Tokens.Select(token => ParseHeader(result, token.Value))];
 
-    public static string? ParseBody(ArgumentResult result) => Text(result) is ['@', .. var file]
-        ? UseFile(result, file, File.ReadAllText, "@ and a file that can be read") : Text(result);
-
-    public static X509Certificate2Collection? ParseCertificates(ArgumentResult result) => UseFile(result, Text(result), path =>
+    public static string? ParseBody(ArgumentResult result)
     {
-        X509Certificate2Collection certificates = [];
-        certificates.ImportFromPemFile(path);
-        return certificates.Count > 0 ? certificates : throw new CryptographicException();
-    }, "a PEM file with a certificate");
+        var text = Text(result);
+        return text is ['@', .. var file] ? UseFile(result, file, File.ReadAllText, "@ and a file that can be read") : text;
+    }
+
+    public static X509Certificate2Collection? ParseCertificates(ArgumentResult result) =>
+        UseFile(result, Text(result), ReadCertificates, "a PEM file with a certificate");
 
     /// <summary>The error leaves the value out, because it may contain a password.</summary>
     public static RedisUrl? ParseRedisUrl(ArgumentResult result)
     {
-        var (text, url) = (Text(result), RedisUrl.Parse(Text(result), out var refusal));
-        if (url is { ClientOptions: not "" })
+        var text = Text(result);
+        var url = RedisUrl.Parse(text, out var refusal);
+        if (url is null)
+        {
+            result.AddError(DescribeInvalidRedisUrl(text, refusal));
+        }
+        else if (url.ClientOptions is not "")
         {
             result.AddError("--redis has options after a comma, which only the shop's own client takes. Leave them out.");
-        }
-        else if (url is null)
-        {
-            refusal ??= "is no Redis URL. Use redis[s]://[USER:PASSWORD@]HOST:PORT[/DATABASE], and percent-encode the password.";
-            var scheme = text.Split(':')[0];
-            result.AddError(
-                scheme.Contains("sentinel", StringComparison.OrdinalIgnoreCase) ? ServerProbe.NoOwnSentinel
-                : scheme.Contains("cluster", StringComparison.OrdinalIgnoreCase) ? ServerProbe.NoCluster
-                : $"--redis {refusal}");
         }
         return url;
     }
 
     /// <summary>The name goes into the Sentinels' configuration file and into a connection string.</summary>
-    public static string? ParseMasterName(ArgumentResult result) => MasterName().IsMatch(Text(result))
-        ? Text(result) : Refuse<string>(result, Text(result), "letters, digits, dots, hyphens and underscores");
+    public static string? ParseMasterName(ArgumentResult result)
+    {
+        var text = Text(result);
+        return MasterName().IsMatch(text) ? text : Refuse<string>(result, text, "letters, digits, dots, hyphens and underscores");
+    }
 
-    public static int? ParsePort(ArgumentResult result) => int.TryParse(Text(result), out var port) && port is > 0 and <= IPEndPoint.MaxPort
-        ? port : Refuse<int?>(result, Text(result), "a number from 1 to 65535");
+    public static int? ParsePort(ArgumentResult result)
+    {
+        if (int.TryParse(Text(result), out var port) && port is > 0 and <= IPEndPoint.MaxPort)
+        {
+            return port;
+        }
+        return Refuse<int?>(result, Text(result), "a number from 1 to 65535");
+    }
 
-    public static TimeSpan? ParseDuration(ArgumentResult result) =>
-        DurationText.ParseUnits(Text(result)) is { Ticks: > 0 } duration && duration <= MaxDuration
-            ? duration : Refuse<TimeSpan?>(result, Text(result), "a time with a unit, such as 500ms or 2s, up to 1h");
+    public static TimeSpan? ParseDuration(ArgumentResult result)
+    {
+        var duration = DurationText.ParseUnits(Text(result));
+        if (duration > TimeSpan.Zero && duration <= MaxDuration)
+        {
+            return duration;
+        }
+        return Refuse<TimeSpan?>(result, Text(result), "a time with a unit, such as 500ms or 2s, up to 1h");
+    }
 
-    /// <summary>IPAddress also parses a single number, which here is more likely a port.</summary>
-    public static IPAddress? ParseAddress(ArgumentResult result) =>
-        IPAddress.TryParse(Text(result), out var address) && address.AddressFamily == AddressFamily.InterNetwork
-        && $"{address}" == Text(result)
-            ? address : Refuse<IPAddress>(result, Text(result), "an IPv4 address of this machine, or 0.0.0.0 for all");
+    /// <summary>Accepts only the dotted form. IPAddress also parses a single number, which here is more likely a port.</summary>
+    public static IPAddress? ParseAddress(ArgumentResult result)
+    {
+        var text = Text(result);
+        if (IPAddress.TryParse(text, out var address) && address.AddressFamily == AddressFamily.InterNetwork && $"{address}" == text)
+        {
+            return address;
+        }
+        return Refuse<IPAddress>(result, text, "an IPv4 address of this machine, or 0.0.0.0 for all");
+    }
 
     public static Scenario[] ParseScenarios(ArgumentResult result, bool withSentinel)
     {
@@ -104,6 +129,42 @@ internal static partial class TestArguments
         Directory.CreateDirectory(Path.GetDirectoryName(path) ?? path);
         return Directory.Exists(path) ? Refuse<string>(result, Text(result), "a file, not a folder") : path;
     }, "a file in a folder that can be written");
+
+    private static KeyValuePair<string, string> ParseHeader(ArgumentResult result, string text)
+    {
+        var header = Header().Match(text);
+        if (!header.Success)
+        {
+            return Refuse<KeyValuePair<string, string>>(result, text, "'NAME: VALUE' in ASCII, such as 'Accept: text/html'");
+        }
+        return new(header.Groups[1].Value, header.Groups[2].Value);
+    }
+
+    private static X509Certificate2Collection ReadCertificates(string path)
+    {
+        X509Certificate2Collection certificates = [];
+        certificates.ImportFromPemFile(path);
+        if (certificates.Count == 0)
+        {
+            throw new CryptographicException();
+        }
+        return certificates;
+    }
+
+    private static string DescribeInvalidRedisUrl(string text, string? refusal)
+    {
+        var scheme = text.Split(':')[0];
+        if (scheme.Contains("sentinel", StringComparison.OrdinalIgnoreCase))
+        {
+            return ServerProbe.NoOwnSentinel;
+        }
+        if (scheme.Contains("cluster", StringComparison.OrdinalIgnoreCase))
+        {
+            return ServerProbe.NoCluster;
+        }
+        refusal ??= "is no Redis URL. Use redis[s]://[USER:PASSWORD@]HOST:PORT[/DATABASE], and percent-encode the password.";
+        return $"--redis {refusal}";
+    }
 
     private static string Text(ArgumentResult result) => result.Tokens[0].Value;
 

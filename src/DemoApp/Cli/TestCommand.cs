@@ -106,10 +106,10 @@ internal sealed class TestCommand : Command
           --verbose              also lists a worker's commands, and the stack trace of its exit
 
         --scenario NAME,... or --scenario all (default: those marked *; all leaves out those marked +)
-        {{List(scenario => !scenario.FailsOver)}}
+        {{ListScenarios(scenario => !scenario.FailsOver)}}
 
         With --sentinel, these, and by name also {{GetNames(scenario => scenario.KeepsMaster)}}
-        {{List(scenario => scenario.FailsOver)}}
+        {{ListScenarios(scenario => scenario.FailsOver)}}
 
         Exit code 0: every scenario passed. 1: one failed. 2: one was not judged, or the test could not be run.
         """;
@@ -128,17 +128,9 @@ internal sealed class TestCommand : Command
             await output.WriteLineAsync(HelpText);
             return 0;
         }
-        var needsNoCommand = ours.Length == args.Length && (parsed.GetResult(test.port) ?? parsed.GetResult(test.workers)) is not null;
-        string[] errors = application switch
-        {
-            [] or ["", ..] when !needsNoCommand =>
-            [
-                $"Put the command that starts your application after --, for example:\n  {Example}",
-                "To test an application that is running, leave out -- and set --port.",
-            ],
-            _ when parsed.Errors.Count > 0 => [.. parsed.Errors.Select(mistake => mistake.Message)],
-            _ => [.. FindConflicts(test.ToOptions(parsed, application))],
-        };
+
+        var hasSeparator = ours.Length < args.Length;
+        var errors = test.FindErrors(parsed, application, hasSeparator);
         if (errors.Length > 0)
         {
             await error.WriteLineAsync(string.Join(Environment.NewLine, [.. errors, "See demoapp test --help."]));
@@ -147,7 +139,26 @@ internal sealed class TestCommand : Command
         return await run(test.ToOptions(parsed, application));
     }
 
-    private static string List(Func<Scenario, bool> filter) =>
+    private string[] FindErrors(ParseResult parsed, string[] application, bool hasSeparator)
+    {
+        var hasPortOrWorker = parsed.GetResult(port) is not null || parsed.GetResult(workers) is not null;
+        var needsCommand = hasSeparator || !hasPortOrWorker;
+        if (needsCommand && application is [] or ["", ..])
+        {
+            return
+            [
+                $"Put the command that starts your application after --, for example:\n  {Example}",
+                "To test an application that is running, leave out -- and set --port.",
+            ];
+        }
+        if (parsed.Errors.Count > 0)
+        {
+            return [.. parsed.Errors.Select(error => error.Message)];
+        }
+        return [.. FindConflicts(ToOptions(parsed, application))];
+    }
+
+    private static string ListScenarios(Func<Scenario, bool> filter) =>
         string.Join('\n', Scenario.All.Where(filter).Select(scenario => $"  {GetLabel(scenario),-23}{scenario.Description}"));
 
     private static string GetLabel(Scenario scenario) => scenario switch
@@ -165,13 +176,13 @@ internal sealed class TestCommand : Command
 
     private static IEnumerable<string> FindConflicts(AppTestOptions options)
     {
+        var customizesRequests = options.Requests is { Method: not null } or { Body: not null } or { Headers: not [] };
         (bool Applies, string Message)[] conflicts =
         [
             (options is { Server: not null, Redis: not null }, "Use either --server or --redis."),
             (options.Server is "", "--server is empty. Use a program such as redis-server."),
             (options is { Authorities: not null, Redis: not { UsesTls: true } }, "--cacert needs --redis rediss://HOST:PORT."),
-            (options.Requests is { Urls: [] } and ({ Method: not null } or { Body: not null } or { Headers: not [] }),
-                "--method, --header and --data need a --url."),
+            (customizesRequests && options.Requests.Urls is [], "--method, --header and --data need a --url."),
             (options.Outage is not null && !options.Scenarios.Any(scenario => scenario.UsesOutageOption),
                 $"--outage applies only to the scenarios {GetNames(scenario => scenario.UsesOutageOption)}."),
             (options is { MustServe: true, Requests.Urls: [] }, "--must-serve needs a --url."),
@@ -204,6 +215,8 @@ internal sealed class TestCommand : Command
     private AppTestOptions ToOptions(ParseResult parsed, string[] application)
     {
         var defaults = new AppTestOptions(application);
+        var chosen = parsed.GetValue(scenarios) ?? [];
+        var authorities = parsed.GetValue(cacert);
         return defaults with
         {
             Name = parsed.GetValue(name),
@@ -213,7 +226,7 @@ internal sealed class TestCommand : Command
                 Headers = parsed.GetValue(headers) ?? [],
                 Body = parsed.GetValue(data),
             },
-            Scenarios = parsed.GetValue(scenarios) is [_, ..] chosen ? chosen : Scenario.GetDefaults(parsed.GetValue(sentinel)),
+            Scenarios = chosen.Length > 0 ? chosen : Scenario.GetDefaults(parsed.GetValue(sentinel)),
             UsesSentinel = parsed.GetValue(sentinel),
             MasterName = parsed.GetValue(masterName) ?? defaults.MasterName,
             Workers = parsed.GetValue(workers) ?? [],
@@ -231,7 +244,7 @@ internal sealed class TestCommand : Command
             Port = parsed.GetValue(port),
             Server = parsed.GetValue(server),
             Redis = parsed.GetValue(redis),
-            Authorities = parsed.GetValue(cacert) is { Count: > 0 } authorities ? authorities : null,
+            Authorities = authorities is { Count: > 0 } ? authorities : null,
             IsVerbose = parsed.GetValue(verbose),
             JUnitFile = parsed.GetValue(junit),
             ReportFile = parsed.GetValue(report),
