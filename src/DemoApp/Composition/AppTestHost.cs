@@ -48,10 +48,16 @@ internal static class AppTestHost
             }
             catch (Exception e)
             {
-                report.Error = stop.IsCancellationRequested ? "Interrupted."
-                    : e is AppTestException or IOException or UnauthorizedAccessException or LabConfigurationException ? e.Message : $"{e}";
+                report.Error = stop.IsCancellationRequested ? "Interrupted." : DescribeError(e);
             }
         }
+    }
+
+    /// <summary>Only an unexpected exception is shown with its stack trace.</summary>
+    private static string DescribeError(Exception error)
+    {
+        var isExpected = error is AppTestException or IOException or UnauthorizedAccessException or LabConfigurationException;
+        return isExpected ? error.Message : $"{error}";
     }
 
     private static async Task TestAsync(TestReport report, CancellationToken ct)
@@ -61,8 +67,14 @@ internal static class AppTestHost
         {
             await using var lab = new StandaloneLab(data.FullName, Time);
             var directory = Path.Combine(data.FullName, "server");
-            await (report.Options.UsesSentinel
-                ? TestOnSentinelsAsync(report, lab, directory, ct) : TestOnServerAsync(report, lab, directory, ct));
+            if (report.Options.UsesSentinel)
+            {
+                await TestOnSentinelsAsync(report, lab, directory, ct);
+            }
+            else
+            {
+                await TestOnServerAsync(report, lab, directory, ct);
+            }
         }
         finally
         {
@@ -79,7 +91,8 @@ internal static class AppTestHost
             { Server: { } program } => new ServerProcess(program, lab.Ports[2], directory, Time),
             _ => new TestdbServer(lab),
         };
-        Console.WriteLine($"{(options.Redis is null ? "Starting" : "Using")} {report.Server = server.Name}");
+        report.Server = server.Name;
+        Console.WriteLine(options.Redis is null ? $"Starting {report.Server}" : $"Using {report.Server}");
         await server.StartAsync(ct);
         var flags = await ServerProbe.InspectAsync(server, options.Redis, Time, ct);
         await WarmUp.RunAsync(server, flags, lab.Ports[1], Time, ct);
@@ -89,10 +102,11 @@ internal static class AppTestHost
         await using FaultProxy first = CreateProxy(0, options.Port ?? lab.Ports[0]), second = CreateProxy(1, lab.Ports[1]);
         FaultProxy[] proxies = [first, second];
         await Task.WhenAll(proxies.Select(proxy => proxy.SetModeAsync(ProxyMode.Serving, ct)));
-        lab.StartAvailabilityApi(cluster =>
-            (proxies[cluster].Port, proxies[cluster].Mode is not (ProxyMode.Refusing or ProxyMode.Silent or ProxyMode.Loading)));
+        lab.StartAvailabilityApi(cluster => (proxies[cluster].Port, IsAvailable(proxies[cluster].Mode)));
         var variables = GetRestApiVariables(lab).Concat(options.UsesTls ? TlsTrust.CreateVariables(lab.CaFile) : []).ToDictionary();
         await new AppTest(new(options, server, proxies, variables, log, Time), report, Console.Out).RunAsync(ct);
+
+        static bool IsAvailable(ProxyMode mode) => mode is not (ProxyMode.Refusing or ProxyMode.Silent or ProxyMode.Loading);
 
         FaultProxy CreateProxy(int cluster, int port) =>
             new(cluster, new(options.Listen, port), server, new(flags), StandaloneLab.TryDropPackets, log, Time)
@@ -104,14 +118,16 @@ internal static class AppTestHost
 
     private static async Task TestOnSentinelsAsync(TestReport report, StandaloneLab lab, string directory, CancellationToken ct)
     {
-        var (options, log) = (report.Options, new WireLog(Time) { Ignored = report.Options.Ignored });
+        var options = report.Options;
+        var log = new WireLog(Time) { Ignored = options.Ignored };
         var program = options.Server ?? "redis-server";
         int[] ports = [options.Port ?? lab.Ports[0], .. lab.Ports.Skip(1)];
         await using var group = new SentinelGroup(program, ports, directory, StandaloneLab.TryDropPackets, log, Time)
         {
             MasterName = options.MasterName,
         };
-        Console.WriteLine($"Starting {report.Server = $"{Path.GetFileName(program)} as a master, a replica and three Sentinels"}");
+        report.Server = $"{Path.GetFileName(program)} as a master, a replica and three Sentinels";
+        Console.WriteLine($"Starting {report.Server}");
         await group.StartAsync(ct);
         var testLab = new TestLab(options, group.Server, group.Sentinels, new Dictionary<string, string>(), log, Time) { Sentinel = group };
         await new AppTest(testLab, report, Console.Out).RunAsync(ct);

@@ -58,7 +58,8 @@ internal static class CheckHost
         try
         {
             await using var app = build(start with { Settings = ["--Logging:Console:LogLevel:Default=None", .. start.Settings] });
-            return new([.. (await ObserveAsync(app.Services, onChecked)).Checks, .. FindIgnored(app.Configuration)]);
+            var report = await ObserveAsync(app.Services, onChecked);
+            return new([.. report.Checks, .. FindIgnored(app.Configuration)]);
         }
         catch (OptionsValidationException e)
         {
@@ -117,8 +118,11 @@ internal static class CheckHost
         {
             await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System, CancellationToken.None);
         }
+    }
 
-        static bool IsSettled(ObservedState world) => world.Names.All(world.Answers)
-            && !world.Clusters.Any(cluster => cluster is { Connected: true, Rec: null, OtherRecs: null });
+    private static bool IsSettled(ObservedState state)
+    {
+        var awaitsRec = state.Clusters.Any(cluster => cluster is { Connected: true, Rec: null, OtherRecs: null });
+        return state.Names.All(state.Answers) && !awaitsRec;
     }
 }

@@ -24,18 +24,17 @@ internal sealed class DrillHost(
 
     public static async Task RunAsync(StartOptions start, DrillOptions options, Func<StartOptions, WebApplication> build)
     {
-        var settings = WebApplication.CreateBuilder(start.ToHostOptions());
-        settings.AddSettings(start);
-        if ((Target.IsNamedIn(settings.Configuration) ? Incidents.LabOnly : Incidents.WhyUnknown(options.Incident)) is { } refusal)
+        var builder = WebApplication.CreateBuilder(start.ToHostOptions());
+        builder.AddSettings(start);
+        var refusal = Target.IsNamedIn(builder.Configuration) ? Incidents.LabOnly : Incidents.WhyUnknown(options.Incident);
+        if (refusal is not null)
         {
             await FailAsync(refusal);
             return;
         }
         if (options.List)
         {
-            var folder = LabFolder.Of(settings.Configuration, settings.Environment.ContentRootPath);
-            var store = new DrillStore(folder, NullLogger.Instance);
-            await (store.Problem is null ? Console.Out.WriteLineAsync(DrillText.List(store.Best)) : FailAsync(store.Problem));
+            await ListAsync(LabFolder.Of(builder.Configuration, builder.Environment.ContentRootPath));
             return;
         }
 
@@ -49,6 +48,16 @@ internal sealed class DrillHost(
             "announcing drills",
             () => ActivatorUtilities.CreateInstance<DrillHost>(app.Services).AnnounceAsync(StartBanner.Create(app, start).Address),
             app.Lifetime.ApplicationStopping));
+
+    private static Task ListAsync(string labFolder)
+    {
+        var stored = new DrillStore(labFolder, NullLogger.Instance);
+        if (stored.Problem is { } problem)
+        {
+            return FailAsync(problem);
+        }
+        return Console.Out.WriteLineAsync(DrillText.List(stored.Best));
+    }
 
     private static async Task ServeAsync(WebApplication app, StartOptions start, DrillOptions options)
     {
@@ -131,26 +140,13 @@ internal sealed class DrillHost(
         });
     }
 
-    /// <summary>Resets a lab that an earlier session left broken.</summary>
+    /// <summary>Starts the drill. A lab that an earlier session left broken is reset first.</summary>
     private async Task StartAsync(OperationRequest request, CancellationToken ct)
     {
         await WaitAsync(view => !view.Restoring, ct);
-        var started = time.GetTimestamp();
-        while (true)
+        if (await TryStartAsync(request, ct))
         {
-            try
-            {
-                await engine.StartAsync(request, Caller, key: null, ct);
-                return;
-            }
-            catch (OperationRefusedException e) when (e.Refusal.Status == StatusCodes.Status409Conflict && log.Stop is null)
-            {
-                if (time.GetElapsedTime(started) > StartTimeout)
-                {
-                    break;
-                }
-                await Task.Delay(PollInterval, time, ct);
-            }
+            return;
         }
 
         Console.WriteLine("The lab is not in its initial state, so it is reset first.");
@@ -159,12 +155,35 @@ internal sealed class DrillHost(
         await engine.StartAsync(request, Caller, key: null, ct);
     }
 
-    private async Task<DrillView> WaitAsync(Func<DrillView, bool> holds, CancellationToken ct)
+    /// <returns>False if the request still meets a conflict after <see cref="StartTimeout"/>.</returns>
+    private async Task<bool> TryStartAsync(OperationRequest request, CancellationToken ct)
     {
-        DrillView view;
-        while (!holds(view = drills.Current))
+        var started = time.GetTimestamp();
+        while (true)
+        {
+            try
+            {
+                await engine.StartAsync(request, Caller, key: null, ct);
+                return true;
+            }
+            catch (OperationRefusedException e) when (e.Refusal.Status == StatusCodes.Status409Conflict && log.Stop is null)
+            {
+                if (time.GetElapsedTime(started) > StartTimeout)
+                {
+                    return false;
+                }
+                await Task.Delay(PollInterval, time, ct);
+            }
+        }
+    }
+
+    private async Task<DrillView> WaitAsync(Func<DrillView, bool> condition, CancellationToken ct)
+    {
+        var view = drills.Current;
+        while (!condition(view))
         {
             await Task.Delay(PollInterval, time, ct);
+            view = drills.Current;
         }
 
         return view;

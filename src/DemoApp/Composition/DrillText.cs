@@ -6,6 +6,8 @@ namespace DemoApp.Composition;
 /// <summary>The texts that <c>demoapp drill</c> prints.</summary>
 internal static class DrillText
 {
+    private const string KubectlMissing = "kubectl is not on your PATH. Get it from https://kubernetes.io/docs/tasks/tools/";
+
     /// <param name="best">The best time in seconds for each solved incident.</param>
     public static string List(IReadOnlyDictionary<int, double> best) => string.Join(
         Environment.NewLine,
@@ -18,6 +20,8 @@ internal static class DrillText
     {
         var contexts = banner.Target.Clusters.Select(cluster => cluster.Name).ToArray();
         var page = banner.LinkToken is null ? "drill" : $"admin/sign-in?token={banner.LinkToken}&page=drill";
+        string[] kubectlHint = HasKubectl(searchPath) ? [] : [banner.Row("", KubectlMissing)];
+        string[] passcode = banner.Passcode is null ? [] : [banner.Row("Passcode", banner.Passcode)];
         string[] lines =
         [
             "",
@@ -29,11 +33,10 @@ internal static class DrillText
             banner.Row("Drill", $"{banner.Address}/{page}   (clock, hints and debrief)"),
             .. banner.GetKubeconfigRows(),
             banner.Row("", $"kubectl --context {contexts[0]} get pods   (contexts: {string.Join(", ", contexts)})"),
-            .. HasKubectl(searchPath) ? [] : (string[])
-                [banner.Row("", "kubectl is not on your PATH. Get it from https://kubernetes.io/docs/tasks/tools/")],
+            .. kubectlHint,
             .. contexts.Select((name, index) => banner.Row(index == 0 ? "Shops" : "", $"{banner.Address}/sites/{name}")),
             banner.Row("Stage", $"{banner.Address}/stage   (for a class)"),
-            .. banner.Passcode is null ? [] : (string[])[banner.Row("Passcode", banner.Passcode)],
+            .. passcode,
             .. banner.Notes,
             "",
             "Press Ctrl-C to stop everything. The drill resumes at the next start.",

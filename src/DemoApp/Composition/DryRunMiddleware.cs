@@ -33,10 +33,18 @@ internal sealed class DryRunMiddleware(RequestDelegate next)
         return TypedResults.Problem(detail, statusCode: StatusCodes.Status400BadRequest, title: "No dry run").ExecuteAsync(http);
     }
 
-    public static bool HasPlan(HttpRequest request) =>
-        HttpMethods.IsPost(request.Method) && request.Path.StartsWithSegments("/api/v1", out var rest)
-        && $"{rest}".ToUpperInvariant().Split('/', StringSplitOptions.RemoveEmptyEntries)
-            is ["OPERATIONS"] or ["OPERATIONS", "PLAN"] or ["OPERATIONS", _, "UNDO"] or ["OPERATIONS", _, "UNDO", "PLAN"] or ["LESSONS", _];
+    public static bool HasPlan(HttpRequest request)
+    {
+        if (!HttpMethods.IsPost(request.Method) || !request.Path.StartsWithSegments("/api/v1", out var rest))
+        {
+            return false;
+        }
+
+        var segments = $"{rest}".ToUpperInvariant().Split('/', StringSplitOptions.RemoveEmptyEntries);
+        var startsOperation = segments is ["OPERATIONS"] or ["OPERATIONS", "PLAN"];
+        var undoesOperation = segments is ["OPERATIONS", _, "UNDO"] or ["OPERATIONS", _, "UNDO", "PLAN"];
+        return startsOperation || undoesOperation || segments is ["LESSONS", _];
+    }
 
     /// <summary>Looks at the top-level fields, because several endpoints ignore unknown fields or their whole body.</summary>
     private static string? FindInBody(HttpRequest request)

@@ -45,14 +45,23 @@ internal static class FormerLogCategories
         }
     });
 
-    private static string? Translate(string category, string former, string current) =>
-        Covers(former, category) ? current + category[former.Length..]
-        : Covers(category, former) && !Covers(category, current) ? current
-        : null;
+    private static string? Translate(string category, string former, string current)
+    {
+        if (Covers(former, category))
+        {
+            return current + category[former.Length..];
+        }
+
+        var coversOnlyFormer = Covers(category, former) && !Covers(category, current);
+        return coversOnlyFormer ? current : null;
+    }
 
     /// <summary>A rule that a broader translation of the same filter implies would only outrank the user's more specific filters.</summary>
-    private static bool IsImplied(string filter, string category) => Prefixes.Any(prefix => Covers(prefix.Former, filter)
-        && Translate(filter, prefix.Former, prefix.Current) is { } broader && broader.Length < category.Length && Covers(broader, category));
+    private static bool IsImplied(string filter, string category) => Prefixes
+        .Where(prefix => Covers(prefix.Former, filter))
+        .Select(prefix => Translate(filter, prefix.Former, prefix.Current))
+        .OfType<string>()
+        .Any(translation => translation.Length < category.Length && Covers(translation, category));
 
     private static bool Covers(string prefix, string category) => category.StartsWith(prefix, StringComparison.OrdinalIgnoreCase);
 }

@@ -52,12 +52,16 @@ internal sealed partial class RefreshFollower(
     /// <summary>Ignores a choice made under another <c>Audience:Refresh</c>, so that changing that setting has an effect.</summary>
     private void OnRecords()
     {
-        if (records.Find(Name)?.Data is { } data
-            && data.GetValueOrDefault("configured") == Configured
-            && int.TryParse(data.GetValueOrDefault("seconds"), NumberStyles.None, CultureInfo.InvariantCulture, out var seconds)
-            && seconds <= RefreshRate.Most
-            && DateTimeOffset.TryParse(data.GetValueOrDefault("at"), CultureInfo.InvariantCulture, out var at)
-            && at < DateTimeOffset.MaxValue.AddDays(-1))
+        if (records.Find(Name)?.Data is not { } data || data.GetValueOrDefault("configured") != Configured)
+        {
+            return;
+        }
+        if (!int.TryParse(data.GetValueOrDefault("seconds"), NumberStyles.None, CultureInfo.InvariantCulture, out var seconds)
+            || !DateTimeOffset.TryParse(data.GetValueOrDefault("at"), CultureInfo.InvariantCulture, out var at))
+        {
+            return;
+        }
+        if (seconds <= RefreshRate.Most && at < DateTimeOffset.MaxValue.AddDays(-1))
         {
             rate.Restore(new(seconds, at));
         }

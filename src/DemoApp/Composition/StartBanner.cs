@@ -86,14 +86,11 @@ internal sealed record StartBanner(string Address, Target Target)
     {
         string[][] paragraphs =
         [
-            LinkToken is null
-                ? ["Start here: open the console and sign in.", Row("Console", $"{Address}/admin")]
-                : ["Start here: this link signs you in and opens the console.",
-                    Row("Presenter", $"{Address}/admin/sign-in?token={LinkToken}   (works once)")],
+            GetStartRows(),
             [.. GetOverview(), .. GetKubeconfigRows()],
-            .. Target.Clusters.Select(cluster => GetRows(cluster).ToArray()),
+            .. Target.Clusters.Select(cluster => GetClusterRows(cluster).ToArray()),
             Lab is null ? [] : GetRestApiRows(Lab),
-            [.. GetRealNotes(), .. Notes],
+            [.. GetRealTargetNotes(), .. Notes],
             Broken,
             ["Press Ctrl-C to stop everything."],
         ];
@@ -112,16 +109,17 @@ internal sealed record StartBanner(string Address, Target Target)
             .Replace("//0.0.0.0:", "//localhost:", StringComparison.Ordinal);
         var target = services.GetRequiredService<Target>();
         var isInDrill = services.GetRequiredService<DrillService>().Current.Status is DrillStatus.Preparing or DrillStatus.Running;
-        var world = services.GetRequiredService<ObservedStates>().Current;
+        var observed = services.GetRequiredService<ObservedStates>().Current;
         var lab = services.GetService<LabControl>();
-        string[] starting = [.. world.Names.Where(name => lab?.IsStarting(name) == true)];
+        string[] starting = [.. observed.Names.Where(name => lab?.IsStarting(name) == true)];
         var refusedWrite = services.GetRequiredService<TestdbSites>().Home.RefusedAtStart;
+        // On a server the output goes to a log that others read, and whoever set the passcode there needs no link.
+        var showsLink = !presenter.IsOwn || isLocal;
         return new(address, target)
         {
             // The reason would give a drill's answer away.
-            Broken = isInDrill ? [] : BrokenClusters.DescribeAtStart(world, starting, refusedWrite),
-            // On a server the output goes to a log that others read, and whoever set the passcode there needs no link.
-            LinkToken = !presenter.IsOwn || isLocal ? services.GetRequiredService<PresenterKeys>().LinkToken : null,
+            Broken = isInDrill ? [] : BrokenClusters.DescribeAtStart(observed, starting, refusedWrite),
+            LinkToken = showsLink ? services.GetRequiredService<PresenterKeys>().LinkToken : null,
             Passcode = presenter.IsOwn ? null : presenter.Passcode,
             Phones = HostNetwork.GetRoomAddresses(
                 services.GetRequiredService<IServer>(), services.GetRequiredService<StageOptions>(), start.Room),
@@ -136,7 +134,7 @@ internal sealed record StartBanner(string Address, Target Target)
     }
 
     /// <returns>Null if the setting has no port.</returns>
-    private static string? RedisCli(string setting)
+    private static string? GetRedisCliCommand(string setting)
     {
         // The setting may contain a password, so only its host and port are printed.
         var address = new RedisAddress(setting);
@@ -149,7 +147,20 @@ internal sealed record StartBanner(string Address, Target Target)
         return ShellCommand.Of(["redis-cli", .. hostOption, "-p", $"{port}", .. tls]);
     }
 
-    private IEnumerable<string> GetRealNotes()
+    private string[] GetStartRows()
+    {
+        if (LinkToken is null)
+        {
+            return ["Start here: open the console and sign in.", Row("Console", $"{Address}/admin")];
+        }
+        return
+        [
+            "Start here: this link signs you in and opens the console.",
+            Row("Presenter", $"{Address}/admin/sign-in?token={LinkToken}   (works once)"),
+        ];
+    }
+
+    private IEnumerable<string> GetRealTargetNotes()
     {
         if (Target.Kind == TargetKind.Redis)
         {
@@ -200,7 +211,7 @@ internal sealed record StartBanner(string Address, Target Target)
         }
     }
 
-    private IEnumerable<string> GetRows(ClusterSettings cluster)
+    private IEnumerable<string> GetClusterRows(ClusterSettings cluster)
     {
         var name = cluster.Name ?? "";
         yield return Row(name, $"{Address}/sites/{name}");
@@ -208,7 +219,7 @@ internal sealed record StartBanner(string Address, Target Target)
         {
             yield return Row("", $"redis-cli -p {tunnel.Port}   (port-forward to {cluster.ServiceOrDefault})");
         }
-        else if (RedisCli(SiteSettings.AddressOf(cluster)) is { } redisCli)
+        else if (GetRedisCliCommand(SiteSettings.AddressOf(cluster)) is { } redisCli)
         {
             yield return Row("", redisCli);
         }
@@ -231,6 +242,9 @@ internal sealed record StartBanner(string Address, Target Target)
         ];
     }
 
-    public string Row(string label, string text) =>
-        $"{label} ".PadRight(Target.Clusters.Select(cluster => (cluster.Name?.Length ?? 0) + 2).Append(MinLabelWidth).Max()) + text;
+    public string Row(string label, string text)
+    {
+        var labelWidth = Target.Clusters.Select(cluster => (cluster.Name?.Length ?? 0) + 2).Append(MinLabelWidth).Max();
+        return $"{label} ".PadRight(labelWidth) + text;
+    }
 }
