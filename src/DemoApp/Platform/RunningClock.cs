@@ -59,10 +59,17 @@ internal sealed class RunningClock : TimeProvider, IDisposable
         timer.Change(Heartbeat, Timeout.InfiniteTimeSpan);
     }
 
+    /// <param name="Real">The real timestamp of a heartbeat.</param>
+    /// <param name="Running">This clock's timestamp at that heartbeat.</param>
     /// <param name="MaxStep">The most that counts until the next heartbeat.</param>
     private sealed record Reading(long Real, long Running, long MaxStep)
     {
-        public long At(long now) => Running + Math.Max(Math.Min(now - Real, MaxStep), (now - Real) / MaxSlowdown);
+        public long At(long now)
+        {
+            var elapsed = now - Real;
+            var counted = Math.Min(elapsed, MaxStep);
+            return Running + Math.Max(counted, elapsed / MaxSlowdown);
+        }
     }
 
     /// <summary>A one-time timer that fires too early by this clock is set again for the rest. A periodic one is not delayed.</summary>
@@ -80,7 +87,7 @@ internal sealed class RunningClock : TimeProvider, IDisposable
             real = clock.time.CreateTimer(
                 _ =>
                 {
-                    if (IsDue())
+                    if (!PostponeIfEarly())
                     {
                         callback(state);
                     }
@@ -92,7 +99,9 @@ internal sealed class RunningClock : TimeProvider, IDisposable
         {
             lock (gate)
             {
-                (setAt, timeout) = (clock.GetTimestamp(), period > TimeSpan.Zero ? TimeSpan.Zero : dueTime);
+                var isPeriodic = period > TimeSpan.Zero;
+                setAt = clock.GetTimestamp();
+                timeout = isPeriodic ? TimeSpan.Zero : dueTime;
                 return real.Change(dueTime, period);
             }
         }
@@ -101,16 +110,18 @@ internal sealed class RunningClock : TimeProvider, IDisposable
 
         public ValueTask DisposeAsync() => real.DisposeAsync();
 
-        private bool IsDue()
+        /// <returns>Whether time was left, for which the real timer is now set again.</returns>
+        private bool PostponeIfEarly()
         {
             lock (gate)
             {
                 var left = timeout - clock.GetElapsedTime(setAt);
-                if (left.TotalMilliseconds >= 1)
+                if (left.TotalMilliseconds < 1)
                 {
-                    real.Change(left, Timeout.InfiniteTimeSpan);
+                    return false;
                 }
-                return left.TotalMilliseconds < 1;
+                real.Change(left, Timeout.InfiniteTimeSpan);
+                return true;
             }
         }
     }

@@ -19,6 +19,7 @@ internal static class TypedText
     private static bool IsBidiControl(Rune rune) => rune.Value is (>= 0x202A and <= 0x202E) or (>= 0x2066 and <= 0x2069);
 
     /// <summary>U+2028 and U+2029 break lines, and XML, as used in a workbook, forbids U+FFFE and U+FFFF.</summary>
-    private static Rune Printable(Rune rune) =>
-        Rune.IsControl(rune) || rune.Value is 0x2028 or 0x2029 or 0xFFFE or 0xFFFF ? Rune.ReplacementChar : rune;
+    private static bool IsUnprintable(Rune rune) => Rune.IsControl(rune) || rune.Value is 0x2028 or 0x2029 or 0xFFFE or 0xFFFF;
+
+    private static Rune Printable(Rune rune) => IsUnprintable(rune) ? Rune.ReplacementChar : rune;
 }

@@ -72,9 +72,12 @@ internal static class DryRun
     /// Accepts only the unambiguous names, because gateways add headers such as X-Plan for their own purposes. Every header of every page
     /// view passes here, so the cheap test comes first.
     /// </summary>
-    private static bool IsDryRunHeader(string name) =>
-        (name.Contains("dry", StringComparison.OrdinalIgnoreCase) || name.Contains("validate", StringComparison.OrdinalIgnoreCase))
-        && Normalize(name) is "dryrun" or "xdryrun" or "validateonly" or "xvalidateonly";
+    private static bool IsDryRunHeader(string name)
+    {
+        var mayMatch =
+            name.Contains("dry", StringComparison.OrdinalIgnoreCase) || name.Contains("validate", StringComparison.OrdinalIgnoreCase);
+        return mayMatch && Normalize(name) is "dryrun" or "xdryrun" or "validateonly" or "xvalidateonly";
+    }
 
     private static string Normalize(string name) => string.Concat(name.Where(char.IsLetter).Select(char.ToLowerInvariant));
 

@@ -7,9 +7,18 @@ namespace DemoApp.Platform.Edge;
 internal sealed record ListenAddress(string Setting, string Url, string CertificateSection)
 {
     /// <summary>The parsed address, with 0.0.0.0 for the hosts <c>*</c> and <c>+</c>; null if it is not an http or https URL.</summary>
-    public Uri? Uri => Uri.TryCreate(
-        Url.Replace("//*", "//0.0.0.0", StringComparison.Ordinal).Replace("//+", "//0.0.0.0", StringComparison.Ordinal),
-        UriKind.Absolute, out var uri) && uri.Scheme is "http" or "https" ? uri : null;
+    public Uri? Uri
+    {
+        get
+        {
+            var url = Url.Replace("//*", "//0.0.0.0", StringComparison.Ordinal).Replace("//+", "//0.0.0.0", StringComparison.Ordinal);
+            if (!Uri.TryCreate(url, UriKind.Absolute, out var uri))
+            {
+                return null;
+            }
+            return uri.Scheme is "http" or "https" ? uri : null;
+        }
+    }
 
     /// <summary>Whether only this machine can reach the address.</summary>
     public bool IsLocal => Uri is { IsLoopback: true };
@@ -45,9 +54,15 @@ internal static class ListenAddresses
         var urls = Split(configuration["Urls"]).Select(url => new ListenAddress("Urls", url, DefaultCertificate)).ToList();
         var endpoints = configuration.GetSection("Kestrel:Endpoints").GetChildren().Select(FromEndpoint).ToList();
         var urlsFirst = urls.Count > 0 && bool.TryParse(configuration["preferHostingUrls"], out var prefer) && prefer;
-        return endpoints.Count > 0 && !urlsFirst ? endpoints
-            : urls.Count > 0 ? urls
-            : [.. FromPorts(configuration, "http"), .. FromPorts(configuration, "https")];
+        if (endpoints.Count > 0 && !urlsFirst)
+        {
+            return endpoints;
+        }
+        if (urls.Count > 0)
+        {
+            return urls;
+        }
+        return [.. FromPorts(configuration, "http"), .. FromPorts(configuration, "https")];
     }
 
     private static ListenAddress FromEndpoint(IConfigurationSection endpoint) => new(

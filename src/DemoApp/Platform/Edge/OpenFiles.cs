@@ -29,9 +29,13 @@ internal static class OpenFiles
         }
         try
         {
-            var succeeded = GetLimit(OperatingSystem.IsLinux() ? NoFileOnLinux : NoFileOnBsd, out var limit) == 0;
+            var resource = OperatingSystem.IsLinux() ? NoFileOnLinux : NoFileOnBsd;
+            if (GetLimit(resource, out var limit) != 0)
+            {
+                return null;
+            }
             // RLIM_INFINITY is a very large number.
-            return succeeded && limit.Soft is > 0 and < int.MaxValue ? (long)limit.Soft : null;
+            return limit.Soft is > 0 and < int.MaxValue ? (long)limit.Soft : null;
         }
         catch (EntryPointNotFoundException)
         {

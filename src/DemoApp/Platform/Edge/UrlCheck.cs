@@ -26,7 +26,7 @@ internal static class UrlCheck
             // Kestrel refuses this, because it would need one port that is free on both loopback addresses.
             return uri.Host == "localhost" ? $"{setting} is {url}. For any free port use {uri.Scheme}://127.0.0.1:0." : null;
         }
-        if ((uri.IsLoopback ? IPAddress.Loopback : IPAddress.TryParse(uri.Host, out var parsed) ? parsed : null) is not { } ip)
+        if (FindIPAddress(uri) is not { } ip)
         {
             return null;
         }
@@ -42,6 +42,16 @@ internal static class UrlCheck
         };
     }
 
+    /// <returns>Null if the host is a name other than localhost.</returns>
+    private static IPAddress? FindIPAddress(Uri uri)
+    {
+        if (uri.IsLoopback)
+        {
+            return IPAddress.Loopback;
+        }
+        return IPAddress.TryParse(uri.Host, out var ip) ? ip : null;
+    }
+
     private static string Advise(ListenAddress address, IPEndPoint taken, IConfiguration configuration) =>
         configuration[LabFolder.Setting] is { Length: > 0 } data && LabFolder.IsInUse(data)
             ? $"DemoApp is already running, with its data in {data}. Stop it with Ctrl-C, or start a second copy with "
@@ -53,8 +63,12 @@ internal static class UrlCheck
         var port = $":{taken.Port}";
         var free = Enumerable.Range(taken.Port + 1, MaxPortsTried)
             .FirstOrDefault(next => next <= IPEndPoint.MaxPort && TryListen(address, new(taken.Address, next)) is null);
-        return free == 0 || address.Setting != "Urls" || !address.Url.Contains(port, StringComparison.Ordinal)
-            ? "" : $", such as --Urls={address.Url.Replace(port, $":{free}", StringComparison.Ordinal)}";
+        var isPortInUrls = address.Setting == "Urls" && address.Url.Contains(port, StringComparison.Ordinal);
+        if (free == 0 || !isPortInUrls)
+        {
+            return "";
+        }
+        return $", such as --Urls={address.Url.Replace(port, $":{free}", StringComparison.Ordinal)}";
     }
 
     /// <summary>

@@ -31,12 +31,20 @@ internal static partial class RequestErrors
 
     /// <summary>Names the query parameter that cannot be converted. For an optional one, the framework only sets status 400.</summary>
     /// <returns>Null if there is none.</returns>
-    public static string? DescribeQuery(HttpContext http) =>
-        (from parameter in http.GetEndpoint()?.Metadata.GetOrderedMetadata<IParameterBindingMetadata>() ?? []
-         let text = http.Request.Query[parameter.Name].ToString()
-         let type = parameter.ParameterInfo.ParameterType
-         where parameter.HasTryParse && text.Length > 0 && !TypeDescriptor.GetConverter(type).IsValid(text)
-         select $"{parameter.Name} is '{text}'. It must be {JsonErrors.DescribeType(type)}.").FirstOrDefault();
+    public static string? DescribeQuery(HttpContext http)
+    {
+        var parameters = http.GetEndpoint()?.Metadata.GetOrderedMetadata<IParameterBindingMetadata>() ?? [];
+        foreach (var parameter in parameters.Where(parameter => parameter.HasTryParse))
+        {
+            var text = http.Request.Query[parameter.Name].ToString();
+            var type = parameter.ParameterInfo.ParameterType;
+            if (text.Length > 0 && !TypeDescriptor.GetConverter(type).IsValid(text))
+            {
+                return $"{parameter.Name} is '{text}'. It must be {JsonErrors.DescribeType(type)}.";
+            }
+        }
+        return null;
+    }
 
     [GeneratedRegex("""^(?:Required|Implicit body inferred for) parameter "(?:[^"]+ )?(?<name>\w+)["]""")]
     private static partial Regex MissingParameter();

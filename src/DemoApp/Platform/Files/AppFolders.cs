@@ -12,6 +12,8 @@ internal sealed record AppFolders(string Root, bool IsCheckout, string User)
 
     private string LocalData => Path.Combine(Root, Lab);
 
+    private string LocalReports => Path.Combine(Root, Reports);
+
     /// <summary>
     /// The data folder: <c>.lab</c> in a checkout, else the user's folder. A published program of the first release kept its data beside
     /// itself, so such a folder stays in use.
@@ -19,8 +21,7 @@ internal sealed record AppFolders(string Root, bool IsCheckout, string User)
     public string Data => IsCheckout || Directory.Exists(LocalData) ? LocalData : User;
 
     /// <summary>The folder of the reports when no lab runs. It is chosen like <see cref="Data"/>.</summary>
-    public string ReportsWithoutLab =>
-        Path.Combine(Root, Reports) is var local && (IsCheckout || Directory.Exists(local)) ? local : Path.Combine(User, Reports);
+    public string ReportsWithoutLab => IsCheckout || Directory.Exists(LocalReports) ? LocalReports : Path.Combine(User, Reports);
 
     /// <summary>The settings file that the user edits.</summary>
     public string Settings => Path.Combine(IsCheckout ? Root : User, "appsettings.json");
@@ -48,7 +49,14 @@ internal sealed record AppFolders(string Root, bool IsCheckout, string User)
     }
 
     /// <summary>Replaces a leading <c>~</c>. Shells leave it alone in <c>--Setting=~/talk</c>, and no shell sees a settings file.</summary>
-    public static string ExpandHome(string path) => path is "~" or ['~', '/' or '\\', ..]
-        && Environment.GetFolderPath(Environment.SpecialFolder.UserProfile, Environment.SpecialFolderOption.DoNotVerify) is [_, ..] home
-        ? Path.Join(home, path[1..].TrimStart('/', '\\')) : path;
+    public static string ExpandHome(string path)
+    {
+        if (path is not ("~" or ['~', '/' or '\\', ..]))
+        {
+            return path;
+        }
+
+        var home = Environment.GetFolderPath(Environment.SpecialFolder.UserProfile, Environment.SpecialFolderOption.DoNotVerify);
+        return home.Length > 0 ? Path.Join(home, path[1..].TrimStart('/', '\\')) : path;
+    }
 }

@@ -14,13 +14,21 @@ internal static class FileFormat
     /// <exception cref="NewerFormatException">A later release wrote the file.</exception>
     public static void Check(JsonElement content, int newest, string name)
     {
-        var format = content.ValueKind == JsonValueKind.Object && content.TryGetProperty("format", out var named)
-            && named.ValueKind == JsonValueKind.Number && named.TryGetInt32(out var number) ? number : First;
+        var format = ReadVersion(content);
         if (format > newest)
         {
             throw new NewerFormatException(
                 $"{name} has format {format}, written by a newer DemoApp; this one reads formats up to {newest}. It is left unchanged.");
         }
+    }
+
+    private static int ReadVersion(JsonElement content)
+    {
+        if (content.ValueKind != JsonValueKind.Object || !content.TryGetProperty("format", out var format))
+        {
+            return First;
+        }
+        return format.ValueKind == JsonValueKind.Number && format.TryGetInt32(out var version) ? version : First;
     }
 }
 

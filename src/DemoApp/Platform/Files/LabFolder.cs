@@ -20,7 +20,9 @@ internal static class LabFolder
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            return e is IOException and not (FileNotFoundException or DirectoryNotFoundException or PathTooLongException);
+            // A locked file has no exception type of its own.
+            var isBadPath = e is FileNotFoundException or DirectoryNotFoundException or PathTooLongException;
+            return e is IOException && !isBadPath;
         }
     }
 }

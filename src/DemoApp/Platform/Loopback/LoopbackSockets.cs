@@ -31,8 +31,11 @@ internal static class LoopbackSockets
         }
     }
 
-    private static bool IsLoopback(EndPoint target) => target is IPEndPoint { Address: var address }
-        ? IPAddress.IsLoopback(address)
-        : target is DnsEndPoint { Host: var host } && (host.Equals("localhost", StringComparison.OrdinalIgnoreCase)
-            || (IPAddress.TryParse(host, out var literal) && IPAddress.IsLoopback(literal)));
+    private static bool IsLoopback(EndPoint target) => target switch
+    {
+        IPEndPoint endpoint => IPAddress.IsLoopback(endpoint.Address),
+        DnsEndPoint endpoint when IPAddress.TryParse(endpoint.Host, out var literal) => IPAddress.IsLoopback(literal),
+        DnsEndPoint endpoint => endpoint.Host.Equals("localhost", StringComparison.OrdinalIgnoreCase),
+        _ => false,
+    };
 }

@@ -68,21 +68,34 @@ internal static class OptionsBinding
         try
         {
             var range = property.GetCustomAttribute<RangeAttribute>();
-            var value = range switch
-            {
-                _ when property.PropertyType == typeof(TimeSpan) => DurationText.ParseSetting(setting.Value!),
-                SecondsAttribute when DurationText.ParseUnits(setting.Value!) is { TotalSeconds: <= int.MaxValue and var seconds }
-                    && double.IsInteger(seconds) => (int)seconds,
-                _ => setting.Get(property.PropertyType),
-            };
+            var value = Parse(setting, property.PropertyType, range);
             // The binder also accepts any number for an enum.
-            var isNumberedEnum = value is Enum member && (!Enum.IsDefined(member.GetType(), member) || char.IsDigit(setting.Value![0]));
-            return isNumberedEnum || range?.IsValid(value) == false ? null : value;
+            if (value is Enum member && (!Enum.IsDefined(member.GetType(), member) || char.IsDigit(setting.Value![0])))
+            {
+                return null;
+            }
+            return range is null || range.IsValid(value) ? value : null;
         }
         catch (InvalidOperationException)
         {
             return null;
         }
+    }
+
+    private static object? Parse(IConfigurationSection setting, Type type, RangeAttribute? range)
+    {
+        if (type == typeof(TimeSpan))
+        {
+            return DurationText.ParseSetting(setting.Value!);
+        }
+        if (range is SecondsAttribute && DurationText.ParseUnits(setting.Value!) is { TotalSeconds: var seconds })
+        {
+            if (seconds <= int.MaxValue && double.IsInteger(seconds))
+            {
+                return (int)seconds;
+            }
+        }
+        return setting.Get(type);
     }
 
     /// <summary>The property still has its default, which serves as an example.</summary>

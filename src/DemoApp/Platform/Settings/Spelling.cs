@@ -6,9 +6,12 @@ internal static class Spelling
     private const int MaxDistance = 3;
 
     /// <returns>Null if no name is close enough. Fewer than half of the word's letters may be wrong.</returns>
-    public static string? FindNearest(string word, IEnumerable<string> known) =>
-        known.Select(name => (Name: name, Distance: Distance(name, word))).MinBy(one => one.Distance) is var (name, distance)
-            && distance <= MaxDistance && distance * 2 < word.Length ? name : null;
+    public static string? FindNearest(string word, IEnumerable<string> known)
+    {
+        var (nearest, distance) = known.Select(name => (Name: name, Distance: Distance(name, word))).MinBy(match => match.Distance);
+        var isClose = distance <= MaxDistance && distance * 2 < word.Length;
+        return isClose ? nearest : null;
+    }
 
     /// <summary>Counts the letters that are missing, extra or wrong, ignoring case. Two swapped neighbours count as one.</summary>
     public static int Distance(string a, string b)
@@ -29,7 +32,11 @@ internal static class Spelling
         {
             var replaced = distances[i - 1, j - 1] + (a[i - 1] == b[j - 1] ? 0 : 1);
             var best = Math.Min(replaced, Math.Min(distances[i - 1, j], distances[i, j - 1]) + 1);
-            var isSwapped = i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1];
+            if (i < 2 || j < 2)
+            {
+                return best;
+            }
+            var isSwapped = a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1];
             return isSwapped ? Math.Min(best, distances[i - 2, j - 2] + 1) : best;
         }
     }

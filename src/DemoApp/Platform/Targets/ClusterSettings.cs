@@ -58,8 +58,17 @@ internal sealed record ClusterSettings(string Section)
     public string TestdbOrDefault => Testdb ?? (FindsPort ? ServiceHost : "");
 
     /// <summary>Says that kubectl would show another namespace than the one that DemoApp acts on; null if it would not.</summary>
-    public string? NamespaceWarning => ContextNamespace is { } other && other != NamespaceOrDefault
-        ? $"DemoApp acts on namespace {NamespaceOrDefault} of {Name}, but its context has namespace {other}." : null;
+    public string? NamespaceWarning
+    {
+        get
+        {
+            if (ContextNamespace is null || ContextNamespace == NamespaceOrDefault)
+            {
+                return null;
+            }
+            return $"DemoApp acts on namespace {NamespaceOrDefault} of {Name}, but its context has namespace {ContextNamespace}.";
+        }
+    }
 
     /// <summary>The framework's binder would stop at the first invalid switch, and take a blank for a value.</summary>
     public static ClusterSettings Bind(IConfigurationSection entry, List<string> errors)

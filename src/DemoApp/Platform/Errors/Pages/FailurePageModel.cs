@@ -45,7 +45,9 @@ public sealed class FailurePageModel
     };
 
     /// <summary>An outage's sentence repeats "Your request", unless it has a message or is about the route group.</summary>
-    internal bool HasSentence => !Failure.IsOutage || Failure.Message is not null || (HasPods && Failure.Request?.Service is null);
+    internal bool HasSentence => !Failure.IsOutage || Failure.Message is not null || IsAboutRouteGroup;
+
+    private bool IsAboutRouteGroup => HasPods && Failure.Request?.Service is null;
 
     /// <summary>Splits the failure's sentence into plain text and the names of services and clusters, which the page sets as code.</summary>
     internal IEnumerable<(string Text, bool IsName)> SentenceParts()
