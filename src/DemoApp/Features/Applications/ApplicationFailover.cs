@@ -27,7 +27,8 @@ internal sealed record ApplicationFailover(string To, DateTimeOffset MovedAt, Da
     /// <summary>Updates an application's failover from what the other sites saw under its name.</summary>
     public static ApplicationStatus Follow(ApplicationStatus home, IEnumerable<ApplicationStatus> all)
     {
-        var other = all.Where(one => one.Name == home.Name && one.Site != home.Site).MaxBy(one => one.Activity?.Last);
+        var other = all.Where(application => application.Name == home.Name && application.Site != home.Site)
+            .MaxBy(application => application.Activity?.Last);
         if (home.Name == ApplicationStatus.Own || other is not { Activity: { } there })
         {
             return home;
@@ -37,13 +38,26 @@ internal sealed record ApplicationFailover(string To, DateTimeOffset MovedAt, Da
         {
             failover = failover with { ReturnedAt = here.Since > there.Last ? here.Since : there.Last };
         }
-        var wasAway = home.Outage is { Site: var outage }
-            && ((failover is not null && Overlaps(outage, failover.MovedAt, failover.ReturnedAt))
-                || (!(home.Activity?.Last > there.Since + Overlap) && Overlaps(outage, there.Since, there.Last)));
-        return home with { Failover = failover, Outage = wasAway ? home.Outage! with { UsedInstead = other.Site } : home.Outage };
+        var outage = home.Outage;
+        if (outage is not null && WasAway(outage.Site, failover, home.Activity, there))
+        {
+            outage = outage with { UsedInstead = other.Site };
+        }
+        return home with { Failover = failover, Outage = outage };
     }
 
     public bool WasCausedBy(SiteOutage outage) => IsDuring(outage, MovedAt);
+
+    private static bool WasAway(SiteOutage outage, ApplicationFailover? failover, ApplicationActivity? here, ApplicationActivity there)
+    {
+        if (failover is not null && Overlaps(outage, failover.MovedAt, failover.ReturnedAt))
+        {
+            return true;
+        }
+
+        var usedBothSites = here?.Last > there.Since + Overlap;
+        return !usedBothSites && Overlaps(outage, there.Since, there.Last);
+    }
 
     private static ApplicationFailover? FindMove(ApplicationStatus home, ApplicationStatus other, ApplicationActivity there)
     {
@@ -55,10 +69,21 @@ internal sealed record ApplicationFailover(string To, DateTimeOffset MovedAt, Da
             return null;
         }
         var hasLeft = here.Last < movedAt + Overlap;
-        var inOutage = home.Outage is { Site: var outage } && IsDuring(outage, movedAt) && (hasLeft || here.Since > movedAt);
-        var isFailback = other.Failover is { } back && !(back.ReturnedAt < here.Since);
-        return inOutage || (hasLeft && !isFailback && movedAt - here.Last < MaxGap && there.Last - movedAt >= MinStay)
-            ? new(other.Site, movedAt, null) : null;
+        var wasInterrupted = hasLeft || here.Since > movedAt;
+        if (wasInterrupted && home.Outage is { Site: var outage } && IsDuring(outage, movedAt))
+        {
+            return new(other.Site, movedAt, null);
+        }
+
+        var isFailback = other.Failover is { } earlier && (earlier.ReturnedAt is null || earlier.ReturnedAt >= here.Since);
+        if (!hasLeft || isFailback)
+        {
+            return null;
+        }
+
+        var wasRestarted = movedAt - here.Last >= MaxGap;
+        var hasStayed = there.Last - movedAt >= MinStay;
+        return hasStayed && !wasRestarted ? new(other.Site, movedAt, null) : null;
     }
 
     private static bool IsDuring(SiteOutage outage, DateTimeOffset time) => time >= outage.BeganAt - ProbeLag && !(time > outage.EndedAt);

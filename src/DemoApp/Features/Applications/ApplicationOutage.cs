@@ -1,5 +1,18 @@
 namespace DemoApp.Features.Applications;
 
+/// <summary>What the database's application statistics say about the site's last outage.</summary>
+internal enum OutageStatistics
+{
+    /// <summary>The database has no such statistics, or does not respond.</summary>
+    None,
+
+    /// <summary>They do not cover the outage, because it has not ended, or the database did not notice it.</summary>
+    Outdated,
+
+    /// <summary>They describe the outage.</summary>
+    Current,
+}
+
 /// <summary>Describes how an outage of testdb affected one application. A value is null if the database cannot tell.</summary>
 /// <param name="Site">The site's outage, which all its applications share.</param>
 /// <param name="BackAfter">The time from the database's recovery until the application reconnected; null until it does.</param>
@@ -10,6 +23,10 @@ namespace DemoApp.Features.Applications;
 internal sealed record ApplicationOutage(
     SiteOutage Site, TimeSpan? BackAfter, int? Unanswered, TimeSpan? LongestWait, bool? GaveUp, int? Errors)
 {
+    /// <summary>Stands for an application that the database's statistics do not list.</summary>
+    private static readonly ApplicationInfo Unaffected =
+        new(Name: "", Address: "", Unanswered: 0, LongestWait: TimeSpan.Zero, Held: false, Errors: 0, Back: null);
+
     /// <summary>The command rate before the outage, or null if unknown. An idle application has no reason to reconnect quickly.</summary>
     public double? CommandsBefore { get; init; }
 
@@ -29,24 +46,43 @@ internal sealed record ApplicationOutage(
     /// <param name="site">The current state of the outage.</param>
     /// <param name="back">The reconnect delay, derived from the age of the application's connections.</param>
     /// <param name="info">The database's statistics for the application, or null.</param>
-    /// <param name="sawIt">Whether the database noticed the outage; null if it has no application statistics.</param>
+    /// <param name="statistics">Whether those statistics describe this outage.</param>
     /// <param name="errorsBefore">The error count before the outage.</param>
-    public ApplicationOutage With(SiteOutage site, TimeSpan? back, ApplicationInfo? info, bool? sawIt, int errorsBefore)
+    public ApplicationOutage With(SiteOutage site, TimeSpan? back, ApplicationInfo? info, OutageStatistics statistics, int errorsBefore)
     {
         // If the database failed again soon after recovering, the earlier reconnect delay no longer applies.
-        var known = site.EndedAt == Site.EndedAt ? BackAfter : null;
-        var seen = sawIt == true ? info ?? new("", "", 0, TimeSpan.Zero, false, 0, null) : null;
-        var isShared = seen is { Shared: > 0 } && !(seen.SharedWait <= seen.LongestWait);
-        return this with
+        var knownDelay = site.EndedAt == Site.EndedAt ? BackAfter : null;
+        var measured = statistics == OutageStatistics.Current ? info ?? Unaffected : null;
+        var next = this with
         {
             Site = site,
-            BackAfter = known ?? seen?.Back ?? back,
-            Unanswered = isShared ? null : seen?.Unanswered,
-            LongestWait = isShared ? null : seen?.LongestWait,
-            SharedWait = isShared ? seen!.SharedWait : null,
-            GaveUp = !seen?.Held,
+            BackAfter = knownDelay ?? measured?.Back ?? back,
+            Unanswered = measured?.Unanswered,
+            LongestWait = measured?.LongestWait,
+            SharedWait = null,
+            GaveUp = !measured?.Held,
             // Errors after the application has reconnected do not belong to this outage.
-            Errors = known is not null ? Errors : sawIt is null ? null : Math.Max(0, (info?.Errors ?? 0) - errorsBefore),
+            Errors = knownDelay is null ? CountErrors(info, statistics, errorsBefore) : Errors,
         };
+        if (measured is not null && MayHaveLongerSharedWait(measured))
+        {
+            return next with { Unanswered = null, LongestWait = null, SharedWait = measured.SharedWait };
+        }
+        return next;
+    }
+
+    private static bool MayHaveLongerSharedWait(ApplicationInfo info)
+    {
+        var isOwnWaitLongest = info.SharedWait <= info.LongestWait;
+        return info.Shared > 0 && !isOwnWaitLongest;
+    }
+
+    private static int? CountErrors(ApplicationInfo? info, OutageStatistics statistics, int errorsBefore)
+    {
+        if (statistics == OutageStatistics.None)
+        {
+            return null;
+        }
+        return Math.Max(0, (info?.Errors ?? 0) - errorsBefore);
     }
 }

@@ -9,7 +9,8 @@ namespace DemoApp.Features.Applications;
 /// <param name="GoneSince">When the application lost its last connection; null while it is connected or sends commands.</param>
 /// <param name="Outage">Null if no outage has affected the application.</param>
 internal sealed record ApplicationStatus(
-    string Site, string Name, string? Library, int Connections, double? CommandsPerSecond, DateTimeOffset? GoneSince, ApplicationOutage? Outage)
+    string Site, string Name, string? Library, int Connections, double? CommandsPerSecond, DateTimeOffset? GoneSince,
+    ApplicationOutage? Outage)
 {
     /// <summary>The shop's client name. The shop is the baseline for other applications.</summary>
     public const string Own = TestdbConnection.ShopClientName;
@@ -46,81 +47,136 @@ internal sealed record ApplicationStatus(
 
     /// <summary>Marks all applications as disconnected, because the database does not respond.</summary>
     public static ImmutableArray<ApplicationStatus> Lost(ImmutableArray<ApplicationStatus> before, SiteOutage? outage, DateTimeOffset now) =>
-        [.. before.Select(one => one.Next([], null, null, outage, now))];
+        [.. before.Select(application => application.Next([], info: null, OutageStatistics.None, outage, now))];
 
     /// <param name="clients">The entries of CLIENT LIST.</param>
     /// <param name="info">The database's statistics from the outage; null if it has none.</param>
     /// <param name="outage">The database's last outage, or null.</param>
     public static ImmutableArray<ApplicationStatus> Seen(
         string site, ImmutableArray<ApplicationStatus> before, IEnumerable<ClientListEntry> clients, ApplicationsInfo? info,
-        SiteOutage? outage,
-        DateTimeOffset now)
+        SiteOutage? outage, DateTimeOffset now)
     {
-        var here = clients.ToLookup(client => client.Application, StringComparer.Ordinal);
-        // After a network failure that the database did not notice, its statistics describe an earlier outage.
-        var sawIt = info is not null && outage is { EndedAt: not null } && now - info.Answering >= outage.BeganAt;
-        var reported = (info?.Applications ?? []).ToLookup(one => one.Name.Length > 0 ? one.Name : one.Address, StringComparer.Ordinal);
-        var active = reported.Where(group => group.Any(one => IsInUse(one) || (sawIt && one.Unanswered > 0)));
-        var names = here.Select(group => group.Key).Concat(active.Select(group => group.Key));
-        var added = names.Except(before.Select(one => one.Name), StringComparer.Ordinal)
+        var connections = clients.ToLookup(client => client.Application, StringComparer.Ordinal);
+        var reported = (info?.Applications ?? []).ToLookup(line => line.Name.Length > 0 ? line.Name : line.Address, StringComparer.Ordinal);
+        var statistics = ClassifyStatistics(info, outage, now);
+
+        var active = reported.Where(byName => byName.Any(line => IsInUse(line) || WentUnanswered(line, statistics)));
+        var names = connections.Select(byName => byName.Key).Concat(active.Select(byName => byName.Key));
+        var added = names.Except(before.Select(application => application.Name), StringComparer.Ordinal)
             .Select(name => new ApplicationStatus(site, name, null, 0, null, null, null) { FirstAt = now });
-        return
-        [
-            .. before.Concat(added).Select(one => one.Next(
-                [.. here[one.Name]], ApplicationInfo.Sum([.. reported[one.Name]]), info is null ? null : sawIt, outage, now))
-                .Where(one => !one.IsForgotten(outage, now))
-                .OrderByDescending(one => one.GoneSince ?? DateTimeOffset.MaxValue).Take(MaxCount)
-                .OrderBy(one => one.Name, StringComparer.Ordinal),
-        ];
+        var updated = before.Concat(added).Select(application => application.Next(
+            [.. connections[application.Name]], ApplicationInfo.Sum([.. reported[application.Name]]), statistics, outage, now));
+        var retained = updated.Where(application => !application.IsExpired(outage, now))
+            .OrderByDescending(application => application.GoneSince ?? DateTimeOffset.MaxValue)
+            .Take(MaxCount);
+        return [.. retained.OrderBy(application => application.Name, StringComparer.Ordinal)];
+    }
+
+    private static OutageStatistics ClassifyStatistics(ApplicationsInfo? info, SiteOutage? outage, DateTimeOffset now)
+    {
+        if (info is null)
+        {
+            return OutageStatistics.None;
+        }
+        if (outage is not { EndedAt: not null })
+        {
+            return OutageStatistics.Outdated;
+        }
+
+        // After a network failure that the database did not notice, its statistics describe an earlier outage.
+        var recoveredAt = now - info.Answering;
+        return recoveredAt >= outage.BeganAt ? OutageStatistics.Current : OutageStatistics.Outdated;
     }
 
     private static bool IsInUse(ApplicationInfo info) =>
         info.Idle < MaxIdle && (info.Name.Length > 0 || info.Active - info.Idle >= MinUnnamedUse);
 
-    /// <param name="sawIt">Whether the database noticed the outage; null if it has no application statistics.</param>
-    private ApplicationStatus Next(ClientListEntry[] lines, ApplicationInfo? info, bool? sawIt, SiteOutage? site, DateTimeOffset now)
+    private static bool WentUnanswered(ApplicationInfo? info, OutageStatistics statistics) =>
+        statistics == OutageStatistics.Current && info is { Unanswered: > 0 };
+
+    /// <summary>Returns the time from the end of the outage to the oldest connection, or null without either.</summary>
+    private static TimeSpan? GetReconnectDelay(ClientListEntry[] connections, SiteOutage outage, DateTimeOffset now)
     {
-        var next = (lines.Length > 0 || info?.Idle < MaxIdle ? Here(lines, info, now) : Gone(now)) with
+        if (connections.Length == 0 || outage.EndedAt is not { } endedAt)
         {
-            Activity = info is { Active: { } active, Idle: { } idle } ? new(now - active, now - idle) : Activity,
-        };
-        if (site is null)
-        {
-            return next with { Errors = (info?.Errors ?? Errors.Now, 0) };
+            return null;
         }
-        var isNew = site.BeganAt != Outage?.Site.BeganAt;
-        var wasThere = FirstAt < site.BeganAt && (!(GoneSince < site.BeganAt) || Outage is { BackAfter: null });
-        var outage = isNew && (wasThere || (sawIt == true && info is { Unanswered: > 0 }))
-            ? ApplicationOutage.Begin(site, CommandsPerSecond) : Outage;
-        var errors = (info?.Errors ?? Errors.Now, isNew ? Errors.Now : Errors.BeforeOutage);
-        var back = lines.Length > 0 && site.EndedAt is { } ended ? now - lines.Max(line => line.Age) - ended : (TimeSpan?)null;
-        return next with
-        {
-            Errors = errors,
-            Outage = outage?.Site.BeganAt == site.BeganAt
-                ? outage.With(site, back < TimeSpan.Zero ? TimeSpan.Zero : back, info, sawIt, errors.Item2) : outage,
-        };
+
+        var connectedAt = now - connections.Max(connection => connection.Age);
+        return connectedAt < endedAt ? TimeSpan.Zero : connectedAt - endedAt;
     }
 
-    private ApplicationStatus Here(ClientListEntry[] lines, ApplicationInfo? info, DateTimeOffset now)
+    /// <returns>Null unless every connection has a count.</returns>
+    private static long? CountCommands(ClientListEntry[] connections) =>
+        connections.All(connection => connection.Commands is not null) ? connections.Sum(connection => connection.Commands) : null;
+
+    private ApplicationStatus Next(
+        ClientListEntry[] connections, ApplicationInfo? info, OutageStatistics statistics, SiteOutage? siteOutage, DateTimeOffset now)
     {
-        var commands = info?.Commands ?? (lines.All(line => line.Commands is not null) ? lines.Sum(line => line.Commands) : null);
+        var isPresent = connections.Length > 0 || info?.Idle < MaxIdle;
+        var next = isPresent ? AsPresent(connections, info, now) : AsGone(now);
+        if (info is { Active: { } active, Idle: { } idle })
+        {
+            next = next with { Activity = new(now - active, now - idle) };
+        }
+        var errors = info?.Errors ?? Errors.Now;
+        if (siteOutage is null)
+        {
+            return next with { Errors = (errors, 0) };
+        }
+
+        var isNewOutage = siteOutage.BeganAt != Outage?.Site.BeganAt;
+        var errorsBefore = isNewOutage ? Errors.Now : Errors.BeforeOutage;
+        var outage = Outage;
+        if (isNewOutage && (WasPresentAt(siteOutage.BeganAt) || WentUnanswered(info, statistics)))
+        {
+            outage = ApplicationOutage.Begin(siteOutage, CommandsPerSecond);
+        }
+        if (outage is not null && outage.Site.BeganAt == siteOutage.BeganAt)
+        {
+            outage = outage.With(siteOutage, GetReconnectDelay(connections, siteOutage, now), info, statistics, errorsBefore);
+        }
+        return next with { Errors = (errors, errorsBefore), Outage = outage };
+    }
+
+    /// <summary>An application that has not reconnected since its last outage counts as present.</summary>
+    private bool WasPresentAt(DateTimeOffset time)
+    {
+        var hadLeft = GoneSince < time && Outage is not { BackAfter: null };
+        return FirstAt < time && !hadLeft;
+    }
+
+    private ApplicationStatus AsPresent(ClientListEntry[] connections, ApplicationInfo? info, DateTimeOffset now)
+    {
+        var commands = info?.Commands ?? CountCommands(connections);
+        var library = connections.Select(connection => connection.Library).OfType<string>().FirstOrDefault();
+        var hasRate = commands >= Commands && now > At;
         return this with
         {
-            Library = lines.Select(line => line.Library).FirstOrDefault(library => library is not null) ?? Library ?? info?.Library,
-            Connections = lines.Length,
-            UsesBlockingReads = UsesBlockingReads || lines.Any(line => line.IsBlocked),
+            Library = library ?? Library ?? info?.Library,
+            Connections = connections.Length,
+            UsesBlockingReads = UsesBlockingReads || connections.Any(connection => connection.IsBlocked),
             GoneSince = null,
             Commands = commands,
             At = now,
-            CommandsPerSecond = commands >= Commands && now > At ? (commands - Commands) / (now - At).TotalSeconds : null,
+            CommandsPerSecond = hasRate ? (commands - Commands) / (now - At).TotalSeconds : null,
         };
     }
 
-    private ApplicationStatus Gone(DateTimeOffset now) =>
+    private ApplicationStatus AsGone(DateTimeOffset now) =>
         this with { Connections = 0, CommandsPerSecond = null, Commands = null, GoneSince = GoneSince ?? now, At = now };
 
     /// <summary>Counts the retention from the end of the outage, so that affected applications are still listed after a long one.</summary>
-    private bool IsForgotten(SiteOutage? outage, DateTimeOffset now) =>
-        GoneSince is { } gone && now - (Outage is not null && outage?.EndedAt > gone ? outage.EndedAt.Value : gone) > Retention;
+    private bool IsExpired(SiteOutage? siteOutage, DateTimeOffset now)
+    {
+        if (GoneSince is not { } since)
+        {
+            return false;
+        }
+        if (Outage is not null && siteOutage?.EndedAt is { } endedAt && endedAt > since)
+        {
+            since = endedAt;
+        }
+        return now - since > Retention;
+    }
 }

@@ -23,15 +23,17 @@ internal sealed record ClientListEntry(string Application, string? Library, Time
 
     private static ClientListEntry Read(string line)
     {
-        var fields = line.Split(' ').Select(field => field.Split('=', 2)).Where(field => field.Length == 2).ToLookup(field => field[0], field => field[1]);
-        var (library, version) = (Text("lib-name"), Text("lib-ver"));
-        var (host, age) = (HostOf(Text("addr") ?? ""), TimeSpan.FromSeconds(Number("age") ?? 0));
+        var fields = line.Split(' ').Select(field => field.Split('=', 2)).Where(field => field.Length == 2)
+            .ToLookup(field => field[0], field => field[1]);
+        var library = Text("lib-name");
+        var age = TimeSpan.FromSeconds(Number("age") ?? 0);
+        var commands = Number("tot-cmds");
         // A stall keeps a health check open for longer, but it still sends no more than AUTH and one PING.
-        var isHealthCheck = age < MinUnnamedAge || (Text("cmd") is "NULL" or "ping" && Number("tot-cmds") <= 2);
-        return new(
-            Text("name") ?? library ?? (isHealthCheck ? "" : host),
-            library is null ? null : $"{library} {version}".TrimEnd(), age,
-            Number("tot-cmds"))
+        var hasOnlyPinged = Text("cmd") is "NULL" or "ping" && commands <= 2;
+        var isHealthCheck = age < MinUnnamedAge || hasOnlyPinged;
+        var fallbackName = isHealthCheck ? "" : HostOf(Text("addr") ?? "");
+        var libraryAndVersion = library is null ? null : $"{library} {Text("lib-ver")}".TrimEnd();
+        return new(Text("name") ?? library ?? fallbackName, libraryAndVersion, age, commands)
         {
             IsBlocked = Text("flags")?.Contains('b', StringComparison.Ordinal) is true,
         };
