@@ -42,14 +42,21 @@ internal static class McpInstructions
 
     public static string For(HttpContext http)
     {
-        var services = http.RequestServices;
-        var role = http.User.IsPresenter() ? ForPresenters
-            : services.GetRequiredService<HiddenStory>().IsOn ? ForHiddenStory : ForReaders;
-        return services.GetRequiredService<Target>().Kind switch
+        var role = DescribeRole(http);
+        return http.RequestServices.GetRequiredService<Target>().Kind switch
         {
             TargetKind.Redis => PlainRedis,
             TargetKind.Lab => string.Join("\n\n", Overview, Lab, role),
             _ => string.Join("\n\n", Overview, Real, role),
         };
+    }
+
+    private static string DescribeRole(HttpContext http)
+    {
+        if (http.User.IsPresenter())
+        {
+            return ForPresenters;
+        }
+        return http.RequestServices.GetRequiredService<HiddenStory>().IsOn ? ForHiddenStory : ForReaders;
     }
 }

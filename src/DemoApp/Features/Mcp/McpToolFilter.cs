@@ -50,8 +50,10 @@ internal sealed partial class McpToolFilter(HiddenStory story, OperationRegistry
             return listed;
         });
         filters.CallToolFilters.Add(next => (request, ct) =>
-            (CheckAccess(request.MatchedPrimitive, request) ?? CheckDryRun(request) ?? PrepareArguments(request)) is { } denial
-                ? ValueTask.FromResult(Error(denial)) : CallAsync(next, request, ct));
+        {
+            var refusal = CheckAccess(request.MatchedPrimitive, request) ?? CheckDryRun(request) ?? PrepareArguments(request);
+            return refusal is null ? CallAsync(next, request, ct) : ValueTask.FromResult(Error(refusal));
+        });
     }
 
     private async ValueTask<CallToolResult> CallAsync(
@@ -86,17 +88,28 @@ internal sealed partial class McpToolFilter(HiddenStory story, OperationRegistry
 
     /// <summary>The library ignores unknown arguments, so a call with dryRun would otherwise do the real thing.</summary>
     /// <returns>Why the call is refused, or null.</returns>
-    private static string? CheckDryRun(RequestContext<CallToolRequestParams> request) =>
-        request.MatchedPrimitive is McpServerTool { ProtocolTool.Annotations.ReadOnlyHint: not true }
-        && request.Params?.Arguments?.FirstOrDefault(argument => DryRun.IsAskedBy(argument.Key, argument.Value)).Key is { } name
-            ? $"Nothing was done: '{name}' asks for a dry run, and this tool has none. To get an operation's plan, call plan_operation."
-            : null;
+    private static string? CheckDryRun(RequestContext<CallToolRequestParams> request)
+    {
+        var mayWrite = request.MatchedPrimitive is McpServerTool { ProtocolTool.Annotations.ReadOnlyHint: not true };
+        if (!mayWrite)
+        {
+            return null;
+        }
+
+        var name = request.Params?.Arguments?.FirstOrDefault(argument => DryRun.IsAskedBy(argument.Key, argument.Value)).Key;
+        if (name is null)
+        {
+            return null;
+        }
+        return $"Nothing was done: '{name}' asks for a dry run, and this tool has none. To get an operation's plan, call plan_operation.";
+    }
 
     /// <returns>Why the caller may not use the tool, or null if it may.</returns>
     private string? CheckAccess<T>(IMcpServerPrimitive? tool, RequestContext<T> request)
     {
         var user = request.User;
-        return tool?.Metadata.OfType<ToolAccessAttribute>().FirstOrDefault()?.Access switch
+        var access = tool?.Metadata.OfType<ToolAccessAttribute>().FirstOrDefault()?.Access;
+        return access switch
         {
             ToolAccess.Presenters when user?.IsPresenter() != true =>
                 user?.MissingRight() is { } missing ? $"Not allowed: {missing}." : SignIn,

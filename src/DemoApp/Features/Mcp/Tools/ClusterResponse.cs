@@ -25,14 +25,17 @@ internal sealed record ClusterResponse(
     public static ClusterResponse From(ClusterView view) => new(
         view.Name, DescribeDatabase(view.Database.Status, view.Database.Detail), view.Database.Since,
         $"{DescribePage(view.Route.Status)} through the service {view.Route.Service}",
-        view.Rec?.State, [.. view.Pods.Select(pod => $"{pod.Name} {pod.Ready} {pod.Status}, {pod.Restarts} restarts, age {pod.Age}")],
-        view.Federated is { } endpoints
-            ? [.. endpoints.Select(e => $"{e.Target ?? e.Address}: {DescribeDatabase(e.Status, e.Detail)}")] : null,
+        view.Rec?.State, [.. view.Pods.Select(DescribePod)], view.Federated?.Select(DescribeEndpoint).ToImmutableArray(),
         view.ObservedAt, view.Error, view.Kubectl)
     {
         Stale = view.Stale.IsEmpty ? null : StaleResource.Describe(view.Stale),
         Faults = view.Faults.IsEmpty ? null : [.. view.Faults.Select(DescribeFault)],
     };
+
+    private static string DescribePod(PodView pod) => $"{pod.Name} {pod.Ready} {pod.Status}, {pod.Restarts} restarts, age {pod.Age}";
+
+    private static string DescribeEndpoint(EndpointView endpoint) =>
+        $"{endpoint.Target ?? endpoint.Address}: {DescribeDatabase(endpoint.Status, endpoint.Detail)}";
 
     private static string DescribeFault(FaultView fault)
     {

@@ -16,11 +16,23 @@ internal sealed record OperationResponse(
     public static OperationResponse From(OperationView view) => new(
         view.Id, view.Kind.Name, view.Clusters, view.Status.Name(), view.Result,
         view.IsRunning ? $"Call get_operation with id {view.Id} and waitSeconds 50 until the response has no `next` field." : null,
-        view.By, view.StartedAt,
-        [.. view.Steps.Select(step => $"{step.Status.Name()}: {step.Name}{(step.Detail is null ? "" : $" ({step.Detail})")}")],
-        view.Undo?.Name)
+        view.By, view.StartedAt, [.. view.Steps.Select(DescribeStep)], view.Undo?.Name)
     {
-        Figures = view is { IsRunning: false, Lesson: { } lesson }
-            ? lesson.Figures.ToImmutableSortedDictionary(figure => figure.Id, figure => figure.Value, StringComparer.Ordinal) : null,
+        Figures = GetFigures(view),
     };
+
+    private static string DescribeStep(OperationStepView step)
+    {
+        var detail = step.Detail is null ? "" : $" ({step.Detail})";
+        return $"{step.Status.Name()}: {step.Name}{detail}";
+    }
+
+    private static ImmutableSortedDictionary<string, long>? GetFigures(OperationView view)
+    {
+        if (view.IsRunning || view.Lesson is not { } lesson)
+        {
+            return null;
+        }
+        return lesson.Figures.ToImmutableSortedDictionary(figure => figure.Id, figure => figure.Value, StringComparer.Ordinal);
+    }
 }
