@@ -25,8 +25,14 @@ internal sealed record HostAddresses(ImmutableArray<Uri> Listens, ImmutableArray
     public bool IsClosed => !Listens.IsEmpty && Listens.All(listener => listener.IsLoopback);
 
     /// <summary>Returns whether the URL has one of this machine's IP addresses and a port that the program listens on.</summary>
-    public bool IsOwnListener(string address) => Uri.TryCreate(address, UriKind.Absolute, out var uri)
-        && Listens.Any(listener => listener.Port == uri.Port) && IPAddress.TryParse(uri.Host, out var ip) && Own.Contains(ip);
+    public bool IsOwnListener(string address)
+    {
+        if (!Uri.TryCreate(address, UriKind.Absolute, out var uri) || !IPAddress.TryParse(uri.Host, out var ip))
+        {
+            return false;
+        }
+        return Own.Contains(ip) && Listens.Any(listener => listener.Port == uri.Port);
+    }
 
     public bool IsWslPrivate(string address) =>
         Uri.TryCreate(address, UriKind.Absolute, out var uri) && IPAddress.TryParse(uri.Host, out var ip) && WslPrivate.Contains(ip);
@@ -42,6 +48,14 @@ internal sealed record HostAddresses(ImmutableArray<Uri> Listens, ImmutableArray
         .Distinct();
 
     /// <summary>A wildcard binding covers all of the machine's addresses.</summary>
-    private IEnumerable<IPAddress> GetHosts(Uri listener) => IPAddress.TryParse(listener.DnsSafeHost, out var ip)
-        ? Own.Where(own => own.Equals(ip) || ip.Equals(IPAddress.Any) || ip.Equals(IPAddress.IPv6Any)) : [];
+    private IEnumerable<IPAddress> GetHosts(Uri listener)
+    {
+        if (!IPAddress.TryParse(listener.DnsSafeHost, out var ip))
+        {
+            return [];
+        }
+
+        var isWildcard = ip.Equals(IPAddress.Any) || ip.Equals(IPAddress.IPv6Any);
+        return Own.Where(own => isWildcard || own.Equals(ip));
+    }
 }

@@ -43,13 +43,17 @@ internal sealed partial record NetworkAddress(
         {
             return Type == NetworkInterfaceType.Wireless80211 ? Network.WiFi : Network.Wired;
         }
+        if (VirtualSwitch().IsMatch(adapter))
+        {
+            return Network.Unreachable;
+        }
         // The hotspots of NetworkManager, Windows and macOS have these addresses by default.
-        var isHotspot = bytes is [10, 42, _, 1] or [192, 168, 137 or 2, 1];
+        if (bytes is [10, 42, _, 1] or [192, 168, 137 or 2, 1])
+        {
+            return Network.OwnHotspot;
+        }
         // macOS uses its bridges both for the hotspot and for virtual machines.
-        return VirtualSwitch().IsMatch(adapter) ? Network.Unreachable
-            : isHotspot ? Network.OwnHotspot
-            : Name.StartsWith("bridge", StringComparison.Ordinal) ? Network.Unreachable
-            : Network.WithoutGateway;
+        return Name.StartsWith("bridge", StringComparison.Ordinal) ? Network.Unreachable : Network.WithoutGateway;
     }
 
     [GeneratedRegex(

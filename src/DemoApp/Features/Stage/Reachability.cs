@@ -20,7 +20,9 @@ internal static class Reachability
         if (IPAddress.TryParse(uri.DnsSafeHost, out var ip))
         {
             ip = ip.IsIPv4MappedToIPv6 ? ip.MapToIPv4() : ip;
-            return !IPAddress.IsLoopback(ip) && !ip.Equals(IPAddress.Any) && !ip.Equals(IPAddress.IPv6Any) && !ip.IsIPv6LinkLocal;
+            var isWildcard = ip.Equals(IPAddress.Any) || ip.Equals(IPAddress.IPv6Any);
+            var isLocal = IPAddress.IsLoopback(ip) || ip.IsIPv6LinkLocal;
+            return !isWildcard && !isLocal;
         }
         // A name without a dot depends on the client's search domain, so a phone is unlikely to resolve it.
         var name = uri.Host.TrimEnd('.');

@@ -23,7 +23,13 @@ internal static class WslNetwork
         try
         {
             using var process = Process.Start(new ProcessStartInfo(program, argument) { RedirectStandardOutput = true })!;
-            return process.WaitForExit(Timeout) && process.StandardOutput.ReadToEnd().Trim() is not ("mirrored" or "bridged" or "wsl1");
+            if (!process.WaitForExit(Timeout))
+            {
+                return false;
+            }
+
+            var mode = process.StandardOutput.ReadToEnd().Trim();
+            return mode is not ("mirrored" or "bridged" or "wsl1");
         }
         catch (Win32Exception)
         {
