@@ -5,8 +5,8 @@ using DemoApp.Redis;
 namespace DemoApp.Features.Strategies;
 
 /// <summary>
-/// Sends the same requests from one site through every strategy, whether the last reply has come or not. The pace slows down with the
-/// minutes, because an outage may last as long as the talk.
+/// Sends the same requests from one site through every strategy, without waiting for earlier replies. The interval grows over
+/// time, because an outage may last as long as the talk.
 /// </summary>
 internal sealed class StrategyComparison : IAsyncDisposable
 {
@@ -66,26 +66,32 @@ internal sealed class StrategyComparison : IAsyncDisposable
         using var timer = new PeriodicTimer(MinInterval, time);
         while (await timer.WaitForNextTickAsync(ct))
         {
-            timer.Period = MinInterval * Math.Clamp(time.GetElapsedTime(began) / SlowsDownAfter, 1, MaxInterval / MinInterval);
-            if (!testdb[Site].IsDown)
-            {
-                outage?.HasReturned = true;
-                outage = null;
-            }
-            else if (outage is null)
-            {
-                outage = new(Site, time.GetUtcNow(), canFailOver: testdb.Current.Length > 1);
-                history.Add(outage);
-            }
-            OutageSince ??= outage?.Since;
+            var slowdown = Math.Clamp(time.GetElapsedTime(began) / SlowsDownAfter, 1, MaxInterval / MinInterval);
+            timer.Period = MinInterval * slowdown;
+            TrackOutage(testdb, history);
             foreach (var lane in lanes)
             {
-                _ = boundary.RunAsync($"a test request of {Site}", () => AskAsync(lane, outage, ct), ct);
+                _ = boundary.RunAsync($"a test request of {Site}", () => SendAsync(lane, outage, ct), ct);
             }
         }
     }
 
-    private async Task AskAsync(Lane lane, OutageRecord? outage, CancellationToken ct)
+    private void TrackOutage(TestdbMonitor testdb, OutageHistory history)
+    {
+        if (!testdb[Site].IsDown)
+        {
+            outage?.HasReturned = true;
+            outage = null;
+        }
+        else if (outage is null)
+        {
+            outage = new(Site, time.GetUtcNow(), canFailOver: testdb.Current.Length > 1);
+            history.Add(outage);
+        }
+        OutageSince ??= outage?.Since;
+    }
+
+    private async Task SendAsync(Lane lane, OutageRecord? outage, CancellationToken ct)
     {
         var (record, offset, sentAt) = (lane.Record, time.GetElapsedTime(began), time.GetUtcNow());
         if (!lane.Slots.Wait(0, CancellationToken.None))
@@ -97,14 +103,14 @@ internal sealed class StrategyComparison : IAsyncDisposable
 
         await Task.Yield();
         var started = time.GetTimestamp();
-        var (outcome, error) = await TryAsync(lane.Strategy, ct);
+        var (outcome, error) = await TryAskAsync(lane.Strategy, ct);
         var wait = time.GetElapsedTime(started);
         lane.Slots.Release();
         record.Add(offset, wait, error);
         outage?.EndRequest(lane.Strategy.Name, sentAt, wait, outcome);
     }
 
-    private static async Task<(TestOutcome Outcome, string? Error)> TryAsync(Strategy strategy, CancellationToken ct)
+    private static async Task<(TestOutcome Outcome, string? Error)> TryAskAsync(Strategy strategy, CancellationToken ct)
     {
         try
         {

@@ -17,7 +17,7 @@ internal sealed class StrategyLab(
     TimeProvider time, RunningClock clock, ILoggerFactory loggers) : IHostedService
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan Afterwards = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan DurationAfterOutage = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan MaxDuration = TimeSpan.FromHours(2);
 
     private readonly ILogger logger = loggers.CreateLogger<StrategyLab>();
@@ -26,7 +26,7 @@ internal sealed class StrategyLab(
     private readonly ConcurrentDictionary<string, StrategyComparison> running = new();
 
     /// <summary>
-    /// The beginning of each cluster's last incident that was considered. A comparison that a presenter ends stays ended.
+    /// The start of each cluster's last considered incident, so that a comparison that a presenter has ended is not restarted.
     /// </summary>
     private readonly ConcurrentDictionary<string, DateTimeOffset> considered = new();
     private volatile StrategiesView last = new(null, null, null, false, []);
@@ -88,7 +88,7 @@ internal sealed class StrategyLab(
             var isMeasuringOutage = running.ContainsKey(site.Name) && testdb[site.Name].IsDown;
             if (!isMeasuringOutage)
             {
-                Follow(site);
+                CompareUntilHealed(site);
             }
         }
     }
@@ -98,22 +98,34 @@ internal sealed class StrategyLab(
     {
         foreach (var site in options.Sites)
         {
-            if (diagnosis.Diagnoses.GetValueOrDefault(site.Name) is not { OpenIncident: { } incident } cluster
-                || !(cluster.InRecovery || cluster.IsInOutage(time.GetUtcNow()))
-                || considered.GetValueOrDefault(site.Name) == incident.BeganAt)
+            if (FindOutageStart(site) is not { } beganAt || considered.GetValueOrDefault(site.Name) == beganAt)
             {
                 continue;
             }
 
-            considered[site.Name] = incident.BeganAt;
-            if (!running.TryGetValue(site.Name, out var comparison) || comparison.OutageSince < incident.BeganAt - PollInterval)
+            considered[site.Name] = beganAt;
+            var comparison = running.GetValueOrDefault(site.Name);
+            var measuresEarlierOutage = comparison?.OutageSince < beganAt - PollInterval;
+            if (comparison is null || measuresEarlierOutage)
             {
-                Follow(site);
+                CompareUntilHealed(site);
             }
         }
     }
 
-    private void Follow(SiteConfig site) => _ = Task.Run(() =>
+    /// <returns>When the site's open incident began. Null unless the cluster is recovering or its database is in an outage.</returns>
+    private DateTimeOffset? FindOutageStart(SiteConfig site)
+    {
+        if (diagnosis.Diagnoses.GetValueOrDefault(site.Name) is not { OpenIncident: { } incident } cluster)
+        {
+            return null;
+        }
+
+        var isBroken = cluster.InRecovery || cluster.IsInOutage(time.GetUtcNow());
+        return isBroken ? incident.BeganAt : null;
+    }
+
+    private void CompareUntilHealed(SiteConfig site) => _ = Task.Run(() =>
         boundary.RunAsync($"starting the comparison of {site.Name}", () => EndWhenHealedAsync(BeginOrReset(site)), CancellationToken.None));
 
     private StrategyComparison BeginOrReset(SiteConfig site)
@@ -147,7 +159,7 @@ internal sealed class StrategyLab(
                 {
                     lastFaulty = time.GetTimestamp();
                 }
-                if (time.GetElapsedTime(began) >= MaxDuration || time.GetElapsedTime(lastFaulty) >= Afterwards)
+                if (time.GetElapsedTime(began) >= MaxDuration || time.GetElapsedTime(lastFaulty) >= DurationAfterOutage)
                 {
                     End(comparison);
                 }
