@@ -13,14 +13,20 @@ internal static class ApplicationFigures
     /// <summary>Returns the applications that had an outage or a failover in the given period, with only those.</summary>
     public static ImmutableArray<ApplicationView> Of(IEnumerable<ApplicationStatus> known, DateTimeOffset from, DateTimeOffset until)
     {
-        var during = known.Select(one => one with
-        {
-            Outage = one.Outage is { Site: var outage } && Overlaps(outage.BeganAt, outage.EndedAt) ? one.Outage : null,
-            Failover = one.Failover is { } failover && Overlaps(failover.MovedAt, failover.ReturnedAt) ? failover : null,
-        });
-        return [.. during.Where(one => one.Outage is not null || one.Failover is not null).Select(ApplicationView.Of)];
+        return
+        [
+            .. known.Select(application => application with { Outage = OutageOf(application), Failover = FailoverOf(application) })
+                .Where(application => application.Outage is not null || application.Failover is not null)
+                .Select(ApplicationView.Of),
+        ];
 
-        bool Overlaps(DateTimeOffset begin, DateTimeOffset? end) => begin <= until && !(end <= from);
+        ApplicationOutage? OutageOf(ApplicationStatus application) =>
+            application.Outage is { } outage && Overlaps(outage.Site.BeganAt, outage.Site.EndedAt) ? outage : null;
+
+        ApplicationFailover? FailoverOf(ApplicationStatus application) =>
+            application.Failover is { } failover && Overlaps(failover.MovedAt, failover.ReturnedAt) ? failover : null;
+
+        bool Overlaps(DateTimeOffset begin, DateTimeOffset? end) => begin <= until && (end is null || end > from);
     }
 
     /// <summary>
@@ -33,14 +39,30 @@ internal static class ApplicationFigures
             return null;
         }
         var later = Of(known, ended.BeganAt, end);
-        // A new outage belongs to the next run's report.
-        var isOver = !later.IsEmpty && later.All(one => one.Outage is not { EndedAt: null })
-            && ended.Applications.All(one => one.Outage is null || later.Any(next => next.Site == one.Site && next.Outage is not null));
-        return isOver && !later.Select(Outcome).SequenceEqual(ended.Applications.Select(Outcome))
-            ? ended with { Applications = later } : null;
+        if (later.IsEmpty || HasNewOutage(ended.Applications, later))
+        {
+            return null;
+        }
+
+        var isUnchanged = later.Select(Outcome).SequenceEqual(ended.Applications.Select(Outcome));
+        return isUnchanged ? null : ended with { Applications = later };
     }
 
+    /// <summary>A new outage belongs to the next run's report. It is still going on, or it has replaced a site's reported outage.</summary>
+    private static bool HasNewOutage(ImmutableArray<ApplicationView> reported, ImmutableArray<ApplicationView> later)
+    {
+        if (later.Any(application => application.Outage is { EndedAt: null }))
+        {
+            return true;
+        }
+
+        return SitesWithOutage(reported).Except(SitesWithOutage(later)).Any();
+    }
+
+    private static IEnumerable<string> SitesWithOutage(ImmutableArray<ApplicationView> applications) =>
+        applications.Where(application => application.Outage is not null).Select(application => application.Site);
+
     /// <summary>Selects the fields to compare, leaving out those that change with every poll.</summary>
-    private static (string, string, double?, ApplicationOutageView?, string?, ApplicationFailover?, bool) Outcome(ApplicationView one) =>
-        (one.Site, one.Name, one.BackAfterSeconds, one.Outage, one.Finding, one.Failover, one.CommandsPerSecond is null);
+    private static (string, string, double?, ApplicationOutageView?, string?, ApplicationFailover?, bool) Outcome(ApplicationView app) =>
+        (app.Site, app.Name, app.BackAfterSeconds, app.Outage, app.Finding, app.Failover, app.CommandsPerSecond is null);
 }

@@ -27,7 +27,9 @@ internal static class BandBuilder
         var untilFailure =
             from visits in Merge(shop)
             from probes in observed
-            where visits.State == WordOf(TestdbStatus.Serving) && probes.State == visits.State && probes.To - visits.To is > 0 and < 1
+            let areBothServing = visits.State == WordOf(TestdbStatus.Serving) && probes.State == visits.State
+            let secondsLonger = probes.To - visits.To
+            where areBothServing && secondsLonger is > 0 and < 1
             select probes with { From = visits.To };
         // A takeover may begin and end between two visits. It counts as downtime, so the band has to show it.
         var failedVisits = Merge(shop).Where(span => span.State != WordOf(TestdbStatus.Serving)).ToArray();

@@ -50,11 +50,11 @@ internal static class EventAnnotations
         foreach (var change in events)
         {
             var affected = clusters.Apply(change);
-            var after = change is { Cluster: { } name, Value: not null } && clusters.Diagnoses.ContainsKey(name) ? clusters[name] : null;
+            var after = FindChangedCluster(clusters, change);
             yield return change with
             {
                 Label = EventText.Label(change),
-                Marks = after?.Diagnosis is { } diagnosis && marks.Find(change, diagnosis) is [_, ..] words ? words : null,
+                Marks = FindMarks(marks, change, after?.Diagnosis),
                 // What a reset changes is no step of its own.
                 Step = isResetting ? null : FindStep(change),
                 Health = after?.Health,
@@ -66,6 +66,22 @@ internal static class EventAnnotations
                 isResetting = change.Status == OperationStatus.Running;
             }
         }
+    }
+
+    /// <returns>Null if the event has no value, or is about no recorded cluster.</returns>
+    private static ClusterStart? FindChangedCluster(RecordedClusters clusters, TimelineEvent change) =>
+        change is { Cluster: { } name, Value: not null } && clusters.Diagnoses.ContainsKey(name) ? clusters[name] : null;
+
+    /// <returns>Null instead of an empty list, so that the JSON leaves the field out.</returns>
+    private static string[]? FindMarks(ReportMarks marks, TimelineEvent change, ClusterDiagnosis? diagnosis)
+    {
+        if (diagnosis is null)
+        {
+            return null;
+        }
+
+        var words = marks.Find(change, diagnosis);
+        return words.Length > 0 ? words : null;
     }
 
     /// <summary>Prefers the effect to the operation, so that a step with kubectl is marked too.</summary>

@@ -11,14 +11,15 @@ using DemoApp.Features.Strategies;
 
 namespace DemoApp.Features.Reports.Figures;
 
-/// <summary>Puts a run's record together from what is remembered. Asks no cluster and no database.</summary>
+/// <summary>Builds a run's report from what is in memory. It calls no cluster and no database.</summary>
 internal sealed class ReportBuilder(
     EventLog log, SecondLog seconds, RequestTallies tallies, OperationLog operations, AudienceView audience,
     ApplicationRegistry applications, TimeProvider time, ReportOptions options, OutageHistory? outages = null)
 {
-    /// <summary>Seconds before the break that are shown too: what it was like.</summary>
-    private const int Before = 15;
+    /// <summary>A report also shows this many seconds before the break, for comparison.</summary>
+    private const int SecondsBeforeBreak = 15;
 
+    /// <param name="end">Null while the run goes on.</param>
     public Report Build(RunPage page, RunEnd? end)
     {
         var run = end?.Run ?? page.Run;
@@ -26,15 +27,22 @@ internal sealed class ReportBuilder(
         var rows = RowsOf(run, end);
         var during = rows.Where(row => IsDuring(row, run)).ToArray();
         ImmutableArray<string> names = [.. tallies.All.Select(tally => tally.Site)];
-        var own = operations.Current.Reverse().Where(operation => operation.StartedAt <= until && Belongs(operation, page, run)).ToArray();
-        var (writesBefore, writes) = (WriteLedger.Count(page.WritesBefore), audience.Current.Writes);
+        var runOperations = operations.Current.Reverse()
+            .Where(operation => operation.StartedAt <= until && Belongs(operation, page, run))
+            .ToArray();
+        var writesBefore = WriteLedger.Count(page.WritesBefore);
+        var writes = audience.Current.Writes;
+        var by = run.By ?? runOperations.LastOrDefault(run.IsCausedBy)?.By;
+        var sites = names.Select((name, n) =>
+            BuildSite(name, run, end, [.. during.Select(row => (row.At, row.Sites[n]))], page.Latencies[n]));
         var report = new Report(
-            run.Id, options.Mode, end is null ? "running" : end.Reason is EndReason.Stopped or EndReason.Interrupted ? "stopped" : "ended",
-            run.BeganAt, end?.At, end?.How, run.Cause, run.By ?? own.LastOrDefault(run.IsCausedBy)?.By,
-            [.. names.Select((name, n) => SiteOf(name, run, end, [.. during.Select(row => (row.At, row.Sites[n]))], page.Latencies[n]))],
-            WritesBetween(writesBefore, writes),
-            [.. own.Select(o => new OperationReport(o.Id, o.Kind, o.Status, o.Clusters, o.By, o.StartedAt, o.FinishedAt))],
-            page.Start, [.. log.After(run.FirstEvent).Where(e => e.At <= until)], SecondColumns.Of(names, rows))
+            run.Id, options.Mode, StatusOf(end), run.BeganAt, end?.At, end?.How, run.Cause, by,
+            Sites: [.. sites],
+            Writes: WritesBetween(writesBefore, writes),
+            Operations: [.. runOperations.Select(ToOperationReport)],
+            Start: page.Start,
+            Events: [.. log.After(run.FirstEvent).Where(change => change.At <= until)],
+            Seconds: SecondColumns.Of(names, rows))
         {
             CauseLabel = run.CauseLabel ?? run.Cause,
             EndReason = end?.Reason,
@@ -45,6 +53,16 @@ internal sealed class ReportBuilder(
         report = report with { Waits = FindWaits(report, until, page.BeforeRestart?.Waits) };
         return page.BeforeRestart is { } earlier ? Join(earlier, WithUnseenChanges(earlier, report)) : report;
     }
+
+    private static string StatusOf(RunEnd? end) => end switch
+    {
+        null => "running",
+        { Reason: EndReason.Stopped or EndReason.Interrupted } => "stopped",
+        _ => "ended",
+    };
+
+    private static OperationReport ToOperationReport(OperationView operation) =>
+        new(operation.Id, operation.Kind, operation.Status, operation.Clusters, operation.By, operation.StartedAt, operation.FinishedAt);
 
     /// <summary>The waits are those of the cluster that the headline is about.</summary>
     private OutageWaits? FindWaits(Report report, DateTimeOffset until, OutageWaits? beforeRestart)
@@ -63,9 +81,12 @@ internal sealed class ReportBuilder(
         var run = page.Run;
         var rows = RowsOf(run, end).Where(row => row.ClosedAt is not null).ToArray();
         var sites = tallies.All.Select((tally, n) => new SiteShare(
-            tally.Site, run.Sites.GetValueOrDefault(tally.Site) ?? new(), page.Latencies[n].Buckets,
-            RequestCounts.Sum(rows.Where(row => IsDuring(row, run)).Select(row => row.Sites[n].Requests)),
-            rows.Where(row => row.Sites[n].Requests.Total > 0).ToDictionary(row => row.At, row => row.Sites[n].Requests.ToArray())));
+            tally.Site,
+            Marks: run.Sites.GetValueOrDefault(tally.Site) ?? new(),
+            Latencies: page.Latencies[n].Buckets,
+            Requests: RequestCounts.Sum(rows.Where(row => IsDuring(row, run)).Select(row => row.Sites[n].Requests)),
+            Seconds: rows.Where(row => row.Sites[n].Requests.Total > 0)
+                .ToDictionary(row => row.At, row => row.Sites[n].Requests.ToArray())));
         var findings = log.After(run.FirstEvent).Where(change => change.Kind == EventKind.Finding);
         return new(run.Id, run.BeganAt, end?.At, [.. sites], page.WritesBefore.ToShared(), audience.Ledger.ToShared(), [.. findings])
         {
@@ -73,7 +94,7 @@ internal sealed class ReportBuilder(
         };
     }
 
-    /// <summary>A check from before a database stopped cannot show what that has lost.</summary>
+    /// <summary>Counts only the checks since a database last stopped, because an earlier one cannot show what it has lost.</summary>
     private long CountChecked(Run run) => audience.CountChecked(since: run.Sites.Values.Max(marks => marks.StoppedAt) ?? run.BeganAt);
 
     /// <summary>The run's first requests may be in the row of an earlier second, which was still open.</summary>
@@ -84,12 +105,12 @@ internal sealed class ReportBuilder(
         var until = end?.At ?? time.GetUtcNow();
         var isHealed = end is { Reason: EndReason.Healthy or EndReason.Reset or EndReason.NextBreak };
         var last = isHealed ? LastSecondAfter(until) : until.ToUnixTimeSeconds();
-        var rows = seconds.Between(run.BeganAt.ToUnixTimeSeconds() - Before - 1, last);
+        var rows = seconds.Between(run.BeganAt.ToUnixTimeSeconds() - SecondsBeforeBreak - 1, last);
         // An observed run begins with its first symptom, and requests that began just before may fail for the same reason.
         return run.By is null ? rows : [.. rows.Select(row => WithoutEarlierErrors(row, run))];
     }
 
-    /// <summary>What began before the run's operation, and failed, belongs to the outage before.</summary>
+    /// <summary>A failed request that began before the run's operation belongs to the previous outage.</summary>
     private static Second WithoutEarlierErrors(Second row, Run run) =>
         IsDuring(row, run) ? row with { Sites = [.. row.Sites.Select(site => site.WithoutErrorsBefore(run.BeganAt))] } : row;
 
@@ -100,7 +121,8 @@ internal sealed class ReportBuilder(
     /// <summary>The first observation after a restart is no event, so a flag that was cleared meanwhile would stay set.</summary>
     private Report WithUnseenChanges(Report earlier, Report later)
     {
-        var (before, after) = (RecordedClusters.AtEndOf(earlier).Current, log.GetBaseline());
+        var before = RecordedClusters.AtEndOf(earlier).Current;
+        var after = log.GetBaseline();
         var at = later.Events.FirstOrDefault(change => change.At > earlier.EndedAt)?.At ?? later.BeganAt;
         var unseen = before.SelectMany(cluster => ClusterEvents.Between(cluster, after[cluster.Name], at))
             .Where(change => !later.Events.Any(seen => (seen.Cluster, seen.Kind) == (change.Cluster, change.Kind)));
@@ -116,32 +138,48 @@ internal sealed class ReportBuilder(
             .. earlier.Events,
             new(0, stopped, EventKind.Reach, null, "DemoApp stopped; nothing was recorded until it restarted"),
             // The log also has the stored operations, which the earlier events already cover.
-            .. later.Events.Where(e => e.At > stopped),
+            .. later.Events.Where(change => change.At > stopped),
         ];
         return later with
         {
-            Events = [.. events.Select((e, i) => e with { Sequence = i + 1 })],
-            Writes = (earlier.Writes, later.Writes) is ({ } a, { } b)
-                ? b with
-                {
-                    Acknowledged = a.Acknowledged + b.Acknowledged,
-                    Late = a.Late + b.Late,
-                    Lost = a.Lost + b.Lost,
-                    Total = a.Total + b.Total,
-                    // The cookies still show the writes that were counted as lost before the restart.
-                    Uncounted = Math.Max(0, (b.Uncounted ?? 0) - a.Lost),
-                }
-                : earlier.Writes ?? later.Writes,
-            WriteCoverage = (earlier.WriteCoverage, later.WriteCoverage) is ({ } first, { } second)
-                ? new(first.Total + second.Total, first.Checked + second.Checked)
-                : earlier.WriteCoverage ?? later.WriteCoverage,
-            Sites =
-            [
-                .. later.Sites.Zip(
-                    earlier.Sites, (now, then) => now.P50Ms is null ? now with { P50Ms = then.P50Ms, P99Ms = then.P99Ms } : now),
-            ],
+            Events = [.. events.Select((change, i) => change with { Sequence = i + 1 })],
+            Writes = JoinWrites(earlier.Writes, later.Writes),
+            WriteCoverage = JoinCoverage(earlier.WriteCoverage, later.WriteCoverage),
+            Sites = [.. earlier.Sites.Zip(later.Sites, JoinLatencies)],
         };
     }
+
+    private static WritesReport? JoinWrites(WritesReport? earlier, WritesReport? later)
+    {
+        if (earlier is null || later is null)
+        {
+            return earlier ?? later;
+        }
+
+        return later with
+        {
+            Acknowledged = earlier.Acknowledged + later.Acknowledged,
+            Late = earlier.Late + later.Late,
+            Lost = earlier.Lost + later.Lost,
+            Total = earlier.Total + later.Total,
+            // The cookies still show the writes that were counted as lost before the restart.
+            Uncounted = Math.Max(0, (later.Uncounted ?? 0) - earlier.Lost),
+        };
+    }
+
+    private static WriteCoverage? JoinCoverage(WriteCoverage? earlier, WriteCoverage? later)
+    {
+        if (earlier is null || later is null)
+        {
+            return earlier ?? later;
+        }
+
+        return new(earlier.Total + later.Total, earlier.Checked + later.Checked);
+    }
+
+    /// <summary>Percentiles cannot be added, so the earlier ones count only if there has been no request since the restart.</summary>
+    private static SiteReport JoinLatencies(SiteReport earlier, SiteReport later) =>
+        later.P50Ms is null ? later with { P50Ms = earlier.P50Ms, P99Ms = earlier.P99Ms } : later;
 
     /// <inheritdoc cref="ApplicationFigures.Follow"/>
     public Report? Follow(Report ended) => ApplicationFigures.Follow(ended, applications.Current, time.GetUtcNow());
@@ -149,15 +187,19 @@ internal sealed class ReportBuilder(
     /// <summary>The visitor's result is recorded a few seconds late, so a report that ended at the repair would end on an error.</summary>
     private long LastSecondAfter(DateTimeOffset repaired)
     {
-        var (earliest, latest) = ((repaired + RunMachine.Hold).ToUnixTimeSeconds(), (repaired + RunMachine.Apart).ToUnixTimeSeconds());
+        var earliest = (repaired + RunMachine.Hold).ToUnixTimeSeconds();
+        var latest = (repaired + RunMachine.Apart).ToUnixTimeSeconds();
         return seconds.Between(earliest - 1, latest).Where(row => !row.IsShopFailing).Select(row => row.At).FirstOrDefault(latest);
     }
 
-    private LessonView? FindLesson(DateTimeOffset at) => operations.Current
-        .FirstOrDefault(operation => operation.Lesson is not null && operation.StartedAt <= at && (operation.FinishedAt ?? at) >= at)
-        ?.Lesson;
+    private LessonView? FindLesson(DateTimeOffset at) =>
+        operations.Current.FirstOrDefault(operation => operation.Lesson is not null && WasRunningAt(operation, at))?.Lesson;
 
-    private static SiteReport SiteOf(string name, Run run, RunEnd? end, (long At, SiteSecond Second)[] rows, LatencyHistogram latencies)
+    private static bool WasRunningAt(OperationView operation, DateTimeOffset at) =>
+        operation.StartedAt <= at && (operation.FinishedAt is null || operation.FinishedAt >= at);
+
+    private static SiteReport BuildSite(
+        string name, Run run, RunEnd? end, (long At, SiteSecond Second)[] rows, LatencyHistogram latencies)
     {
         var marks = run.Sites.GetValueOrDefault(name) ?? new SiteMarks();
         var requests = RequestsReport.Of(RequestCounts.Sum(rows.Select(row => row.Second.Requests)));
@@ -172,20 +214,25 @@ internal sealed class ReportBuilder(
     /// <returns>Null if no attendee wrote anything, and no earlier write went missing.</returns>
     internal static WritesReport? WritesBetween(WriteCounts before, WriteCounts now)
     {
-        var (acknowledged, lost) = (now.Acknowledged - before.Acknowledged, Math.Max(0, now.Lost - before.Lost));
+        var acknowledged = now.Acknowledged - before.Acknowledged;
+        var lost = Math.Max(0, now.Lost - before.Lost);
         var uncounted = Math.Max(0, now.Uncounted - before.Uncounted);
-        if (acknowledged == 0 && lost == 0 && uncounted == 0 && now.NotHere <= before.NotHere)
+        var areMoreMissing = lost > 0 || uncounted > 0 || now.NotHere > before.NotHere;
+        if (acknowledged == 0 && !areMoreMissing)
         {
             return null;
         }
 
-        var total = CountAtRisk(before, now);
-        return new(acknowledged, now.NotHere, Math.Max(0, now.Late - before.Late), lost) { Total = total, Uncounted = uncounted };
+        var late = Math.Max(0, now.Late - before.Late);
+        return new(acknowledged, now.NotHere, late, lost) { Total = CountAtRisk(before, now), Uncounted = uncounted };
     }
 
     /// <returns>Null if there was no write to check.</returns>
-    internal static WriteCoverage? CoverageBetween(WriteCounts before, WriteCounts now, long checkedWrites) =>
-        CountAtRisk(before, now) is > 0 and var total ? new(total, checkedWrites) : null;
+    internal static WriteCoverage? CoverageBetween(WriteCounts before, WriteCounts now, long checkedWrites)
+    {
+        var total = CountAtRisk(before, now);
+        return total > 0 ? new(total, checkedWrites) : null;
+    }
 
     /// <summary>A write that was lost before the run, and has stayed so, was no longer there to lose.</summary>
     private static long CountAtRisk(WriteCounts before, WriteCounts now) => now.Acknowledged - Math.Min(before.Lost, now.Lost);

@@ -35,10 +35,20 @@ internal static class ReportFigures
     /// Returns whether it has the whole of the workshop's outage: all pods were lost, the shop was down, and the database returned without
     /// a reset.
     /// </summary>
-    public static bool IsCompleteOutage(this Report report) =>
-        report.Lesson is null && Measure(report) is { NoPodReadySeconds: > 0, ShopDowntimeSeconds: > 0 } figures
-        && report.Sites.First(site => site.Site == figures.Cluster).Times.RepairedAt is { } repairedAt
-        && !report.Operations.Any(operation => operation.Kind is ResetKind && operation.StartedAt < repairedAt);
+    public static bool IsCompleteOutage(this Report report)
+    {
+        if (report.Lesson is not null || Measure(report) is not { NoPodReadySeconds: > 0, ShopDowntimeSeconds: > 0 } figures)
+        {
+            return false;
+        }
+
+        if (report.Sites.First(site => site.Site == figures.Cluster).Times.RepairedAt is not { } repairedAt)
+        {
+            return false;
+        }
+
+        return !report.Operations.Any(operation => operation.Kind is ResetKind && operation.StartedAt < repairedAt);
+    }
 
     public static double DatabaseDowntime(Report report, SiteReport site) =>
         ClusterPeriod.Total(report, ClusterPeriod.List(report, site.Site).Where(period => period.IsDatabaseDown));

@@ -16,12 +16,17 @@ internal sealed class ReportMarks
         var hasFailed = change.Kind == EventKind.Database && facts.IsDatabaseDown && cluster.OpenIncident is not null;
         var isRepaired = change.Kind == EventKind.Database && facts.IsDatabaseServing;
         var isServed = facts.Shop == TestdbStatus.Serving || change is { Kind: EventKind.Attendees, Value: "200" };
+        var isBreak = hasFailed || change is { Kind: EventKind.Recovery, Value: "true" };
+        var errorWord = facts.Database == TestdbStatus.Refused ? "500" : "504";
+        // Attendees see nothing of a database that fails while another one serves their shop.
+        var isError = hasFailed && !facts.IsRerouted;
+        var hadError = found.Contains((name, "500")) || found.Contains((name, "504"));
+        var isBack = hadError && (isServed || isRepaired);
         (string Word, bool IsNow)[] marks =
         [
-            ("break", hasFailed || change is { Kind: EventKind.Recovery, Value: "true" }),
-            // Attendees see nothing of a database that fails while another one serves their shop.
-            (facts.Database == TestdbStatus.Refused ? "500" : "504", hasFailed && !facts.IsRerouted),
-            ("back", (isServed || isRepaired) && (found.Contains((name, "500")) || found.Contains((name, "504")))),
+            ("break", isBreak),
+            (errorWord, isError),
+            ("back", isBack),
             ("repaired", isRepaired && found.Contains((name, "break"))),
         ];
         string[] words = [.. marks.Where(mark => mark.IsNow && found.Add((name, mark.Word))).Select(mark => mark.Word)];
