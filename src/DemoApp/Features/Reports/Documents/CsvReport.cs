@@ -27,8 +27,10 @@ internal static class CsvReport
     /// <summary>A text that a spreadsheet would take for a formula gets a quote before it.</summary>
     private static string Escaped(string? text, char separator)
     {
-        var safe = text is ['=' or '+' or '-' or '@' or '\t' or '\r', ..] ? $"'{text}" : text ?? "";
-        return safe.AsSpan().IndexOfAny([separator, '"', '\r', '\n']) < 0
-            ? safe : $"\"{safe.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
+        text ??= "";
+        var looksLikeFormula = text is ['=' or '+' or '-' or '@' or '\t' or '\r', ..];
+        var safe = looksLikeFormula ? $"'{text}" : text;
+        var needsQuotes = safe.AsSpan().IndexOfAny([separator, '"', '\r', '\n']) >= 0;
+        return needsQuotes ? $"\"{safe.Replace("\"", "\"\"", StringComparison.Ordinal)}\"" : safe;
     }
 }

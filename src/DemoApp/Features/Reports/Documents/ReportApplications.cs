@@ -18,32 +18,48 @@ internal static class ReportApplications
     public static readonly ImmutableArray<string> FailoverHead = ["application", "from", "to", "failed over, UTC", "failed back, UTC"];
 
     /// <summary>The table needs another application, because the shop's figures appear elsewhere in the report.</summary>
-    public static bool AreWorthATable(Report report) => report.Applications.Any(one => !one.IsOwn);
+    public static bool AreWorthATable(Report report) => report.Applications.Any(app => !app.IsOwn);
 
-    public static IEnumerable<string[]> Rows(Report report) => Compared(report).Select(one => (string[])
-    [
-        one.Name, one.BackAfterSeconds is { } back ? ReportWords.Duration(back) : one.Outage is null ? "no outage" : "not yet",
-        one.Outage?.LongestWaitSeconds is { } wait ? ReportWords.Duration(wait) : NotKnown,
-        FormatCount(one.Outage?.Unanswered), FormatCount(one.Outage?.Errors),
-        $"{one.Connections}", one.CommandsPerSecond is { } rate ? rate.ToString("0.#", CultureInfo.InvariantCulture) : "", one.Site,
-    ]);
+    public static IEnumerable<string[]> Rows(Report report) => Compared(report).Select(FormatRow);
 
     public static string[][] FailoverRows(Report report) =>
     [
-        .. from one in report.Applications
-           let failover = one.Failover
+        .. from app in report.Applications
+           let failover = app.Failover
            where failover is not null
            let back = failover.ReturnedAt is { } at ? ReportWords.Clock(at) : "not yet"
-           select new[] { one.Name, one.Site, failover.To, ReportWords.Clock(failover.MovedAt), back },
+           select new[] { app.Name, app.Site, failover.To, ReportWords.Clock(failover.MovedAt), back },
     ];
 
     /// <summary>Returns each application's distinct findings.</summary>
     public static IEnumerable<(string Name, string Finding)> Findings(Report report) =>
-        Compared(report).Where(one => one.Finding is not null).DistinctBy(one => (one.Name, one.Finding)).Select(one => (one.Name, one.Finding!));
+        Compared(report).Where(app => app.Finding is not null).DistinctBy(app => (app.Name, app.Finding))
+            .Select(app => (app.Name, app.Finding!));
 
     /// <summary>Groups by cluster with the shop first, and omits clusters that only the shop uses.</summary>
-    private static IEnumerable<ApplicationView> Compared(Report report) => report.Applications.GroupBy(one => one.Site)
-        .Where(site => site.Any(one => !one.IsOwn)).SelectMany(site => site.OrderByDescending(one => one.IsOwn));
+    private static IEnumerable<ApplicationView> Compared(Report report) => report.Applications.GroupBy(app => app.Site)
+        .Where(site => site.Any(app => !app.IsOwn)).SelectMany(site => site.OrderByDescending(app => app.IsOwn));
+
+    private static string[] FormatRow(ApplicationView app)
+    {
+        var longestWait = app.Outage?.LongestWaitSeconds is { } wait ? ReportWords.Duration(wait) : NotKnown;
+        var commandRate = app.CommandsPerSecond?.ToString("0.#", CultureInfo.InvariantCulture) ?? "";
+        return
+        [
+            app.Name, FormatReconnectTime(app), longestWait, FormatCount(app.Outage?.Unanswered), FormatCount(app.Outage?.Errors),
+            $"{app.Connections}", commandRate, app.Site,
+        ];
+    }
+
+    private static string FormatReconnectTime(ApplicationView app)
+    {
+        if (app.BackAfterSeconds is { } seconds)
+        {
+            return ReportWords.Duration(seconds);
+        }
+
+        return app.Outage is null ? "no outage" : "not yet";
+    }
 
     private static string FormatCount(int? count) => count is { } known ? known.ToString(CultureInfo.InvariantCulture) : NotKnown;
 }

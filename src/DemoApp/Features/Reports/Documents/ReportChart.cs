@@ -27,34 +27,56 @@ internal sealed class ReportChart(Report report, TimeAxis axis, ReportBands band
     public ChartModel Requests(SiteColumns site)
     {
         var rows = Enumerable.Range(0, seconds.At.Length).Select(site.Row).ToArray();
-        var isVisitor = rows.All(row => row.Requests.Total == 0);
-        var counts = rows.Select(row => isVisitor && row.Visit.Status is { } status ? row.Requests.With(status) : row.Requests).ToArray();
-        var bin = Math.Max(seconds.Step, (int)Math.Ceiling(Length / (double)MaxBars));
-        var bins = Enumerable.Range(0, seconds.At.Length).GroupBy(i => (seconds.At[i] - From) / bin);
-        var bars = bins.Select(bar => (bar.Key, Parts: new[]
-        {
-            ("ok", bar.Sum(i => counts[i].Ok)), ("refused", bar.Sum(i => counts[i].Refused)), ("silent", bar.Sum(i => counts[i].Silent)),
-            ("other", bar.Sum(i => counts[i].Busy + counts[i].Other)),
-        })).ToArray();
-        var max = bars.Max(bar => bar.Parts.Sum(part => part.Item2));
-        if (max == 0)
+        var showsVisitor = rows.All(row => row.Requests.Total == 0);
+        var counts = rows.Select(row => showsVisitor ? CountWithVisit(row) : row.Requests).ToArray();
+        var secondsPerBar = Math.Max(seconds.Step, (int)Math.Ceiling(Length / (double)MaxBars));
+        var bars = Enumerable.Range(0, seconds.At.Length)
+            .GroupBy(i => (seconds.At[i] - From) / secondsPerBar, i => counts[i])
+            .Select(bin => new Bar(From + (bin.Key * secondsPerBar), SumByClass([.. bin])))
+            .ToArray();
+        var peak = bars.Max(bar => bar.Parts.Sum(part => part.Count));
+        if (peak == 0)
         {
             return new("No requests.");
         }
-        var rectangles = new List<(string, double, double, double, double)>();
-        foreach (var (index, parts) in bars)
+
+        if (showsVisitor)
+        {
+            const string Caption = "Built-in visitor, one probe per second (no attendee sent a request)";
+            return Frame(site, Caption) with { Bars = StackBars(bars, secondsPerBar, fullScale: 2 * peak) };
+        }
+
+        var period = secondsPerBar == 1 ? "second" : $"{secondsPerBar} seconds";
+        return Frame(site, $"Requests per {period} (peak {peak})") with { Bars = StackBars(bars, secondsPerBar, fullScale: peak) };
+    }
+
+    private static RequestCounts CountWithVisit(SiteSecond row) =>
+        row.Visit.Status is { } status ? row.Requests.With(status) : row.Requests;
+
+    private static (string Class, int Count)[] SumByClass(RequestCounts[] counts) =>
+    [
+        ("ok", counts.Sum(second => second.Ok)),
+        ("refused", counts.Sum(second => second.Refused)),
+        ("silent", counts.Sum(second => second.Silent)),
+        ("other", counts.Sum(second => second.Busy + second.Other)),
+    ];
+
+    /// <param name="fullScale">The number of requests that fills the chart's height.</param>
+    private List<(string Class, double X, double Y, double Width, double Height)> StackBars(Bar[] bars, int secondsPerBar, int fullScale)
+    {
+        var width = Math.Max(0.08, 95d * secondsPerBar / Length);
+        var rectangles = new List<(string Class, double X, double Y, double Width, double Height)>();
+        foreach (var bar in bars)
         {
             var stacked = 0d;
-            foreach (var (part, count) in parts.Where(part => part.Item2 > 0))
+            foreach (var part in bar.Parts.Where(part => part.Count > 0))
             {
-                var height = count * (double)Height / (isVisitor ? 2 * max : max);
+                var height = part.Count * (double)Height / fullScale;
                 stacked += height;
-                rectangles.Add((part, Share(From + (index * bin)), Top + Height - stacked, Math.Max(0.08, 95d * bin / Length), height));
+                rectangles.Add((part.Class, axis.Share(bar.At), Top + Height - stacked, width, height));
             }
         }
-        var caption = isVisitor ? "Built-in visitor, one probe per second (no attendee sent a request)"
-            : $"Requests per {(bin == 1 ? "second" : $"{bin} seconds")} (peak {max})";
-        return Frame(site, caption) with { Bars = rectangles };
+        return rectangles;
     }
 
     /// <summary>Uses a logarithmic scale, so that both a fast response and a timeout are visible.</summary>
@@ -66,10 +88,17 @@ internal sealed class ReportChart(Report report, TimeAxis axis, ReportBands band
         {
             return Curve(site, "Built-in visitor's latency", visitor, visitor, Scale, gridLines);
         }
-        var chart = Curve(
-            site, "Latency, p50-p99", [.. site.P50.Select(ms => (double?)ms)], [.. site.P99.Select(ms => (double?)ms)], Scale, gridLines);
-        return Steps(visitor, ms => Y(Scale(ms))) is { Length: > 0 } path
-            ? chart with { Caption = $"{chart.Caption}. Blue: built-in visitor", VisitorPath = path } : chart;
+
+        double?[] p50 = [.. site.P50.Select(ms => (double?)ms)];
+        double?[] p99 = [.. site.P99.Select(ms => (double?)ms)];
+        var chart = Curve(site, "Latency, p50-p99", p50, p99, Scale, gridLines);
+        var visitorPath = BuildLinePath(visitor, ms => Y(Scale(ms)));
+        if (visitorPath.Length == 0)
+        {
+            return chart;
+        }
+
+        return chart with { Caption = $"{chart.Caption}. Blue: built-in visitor", VisitorPath = visitorPath };
 
         static double Scale(double ms) => (Math.Log10(Math.Max(ms, 0.1)) - FastestPower) / (SlowestPower - FastestPower);
     }
@@ -89,11 +118,11 @@ internal sealed class ReportChart(Report report, TimeAxis axis, ReportBands band
         {
             return new($"{title}: unknown.");
         }
-        return Frame(site, $"{title} (peak {Time(high.Max() ?? 0)})") with
+        return Frame(site, $"{title} (peak {FormatTime(high.Max() ?? 0)})") with
         {
-            GridLines = [.. gridLines.Select(ms => (Time(ms), Top + Place(ms)))],
-            AreaPath = Between(low, high, Place),
-            LinePath = Steps(low, Place) + Steps(high, Place),
+            GridLines = [.. gridLines.Select(ms => (FormatTime(ms), Top + Place(ms)))],
+            AreaPath = BuildAreaPath(low, high, Place),
+            LinePath = BuildLinePath(low, Place) + BuildLinePath(high, Place),
         };
 
         double Place(double ms) => Y(scale(ms));
@@ -104,31 +133,34 @@ internal sealed class ReportChart(Report report, TimeAxis axis, ReportBands band
 
     private static double Y(double fraction) => Height * (1 - Math.Clamp(fraction, 0, 1));
 
-    private static string Time(double ms) => ms >= 1000
-        ? string.Create(CultureInfo.InvariantCulture, $"{ms / 1000:0.#} s") : string.Create(CultureInfo.InvariantCulture, $"{ms:0.#} ms");
+    private static string FormatTime(double ms) =>
+        ms >= 1000 ? string.Create(CultureInfo.InvariantCulture, $"{ms / 1000:0.#} s") : ReportWords.Milliseconds(ms);
 
-    private string Steps(double?[] values, Func<double, double> y)
+    private string BuildLinePath(double?[] values, Func<double, double> y)
     {
         var path = new StringBuilder();
         for (var i = 0; i < values.Length; i++)
         {
             if (values[i] is { } value)
             {
-                var draws = i > 0 && values[i - 1] is not null && seconds.At[i] - seconds.At[i - 1] <= seconds.Step ? 'L' : 'M';
-                path.Append(CultureInfo.InvariantCulture, $"{draws}{Share(seconds.At[i]):0.##} {y(value):0.#}h{Width:0.###}");
+                var command = FollowsWithoutGap(i) ? 'L' : 'M';
+                path.Append(CultureInfo.InvariantCulture, $"{command}{axis.Share(seconds.At[i]):0.##} {y(value):0.#}h{Width:0.###}");
             }
         }
         return path.ToString();
+
+        bool FollowsWithoutGap(int row) => row > 0 && values[row - 1] is not null && seconds.At[row] - seconds.At[row - 1] <= seconds.Step;
     }
 
-    private string Between(double?[] low, double?[] high, Func<double, double> y)
+    private string BuildAreaPath(double?[] low, double?[] high, Func<double, double> y)
     {
         var path = new StringBuilder();
         for (var i = 0; i < high.Length; i++)
         {
-            if (low[i] is { } least && high[i] is { } most && least < most)
+            if (low[i] is { } min && high[i] is { } max && min < max)
             {
-                path.Append(CultureInfo.InvariantCulture, $"M{Share(seconds.At[i]):0.##} {y(most):0.#}h{Width:0.###}V{y(least):0.#}h-{Width:0.###}z");
+                var x = axis.Share(seconds.At[i]);
+                path.Append(CultureInfo.InvariantCulture, $"M{x:0.##} {y(max):0.#}h{Width:0.###}V{y(min):0.#}h-{Width:0.###}z");
             }
         }
         return path.ToString();
@@ -137,13 +169,15 @@ internal sealed class ReportChart(Report report, TimeAxis axis, ReportBands band
     /// <summary>The width of one sample, in percent.</summary>
     private double Width => 100d * seconds.Step / Length;
 
-    private double Share(double at) => axis.Share(at);
-
     private ImmutableArray<(string Word, double Place)> Marks(string site) =>
     [
         .. report.Events.Where(change => change.Cluster == site)
-            .SelectMany(change => change.Marks ?? [], (change, word) => (word, Share(UnixTime.Seconds(change.At)) / 100)),
+            .SelectMany(change => change.Marks ?? [], (change, word) => (word, axis.Share(UnixTime.Seconds(change.At)) / 100)),
     ];
+
+    /// <param name="At">Its first second, since 1970.</param>
+    /// <param name="Parts">The requests of each CSS class, from the bottom up.</param>
+    private sealed record Bar(long At, (string Class, int Count)[] Parts);
 }
 
 /// <summary>The model of Chart.cshtml. A chart without a <paramref name="Description"/> has no data and shows only its caption.</summary>

@@ -9,25 +9,42 @@ namespace DemoApp.Features.Reports.Documents;
 /// <summary>Sums up a report in a title, one sentence and a few figures. It says "outage" only if a shop or a database was down.</summary>
 internal static class ReportHeadline
 {
-    public static string Title(Report report) => (ShopsDown(report), DatabasesDown(report)) switch
+    public static string Title(Report report)
     {
-        _ when HasLostContact(report) && !report.Events.Any(IsFailure) => "No connection to the clusters",
-        ([_, ..] shops, _) => $"Outage in {Names(shops)}",
-        (_, [_, ..] databases) => $"Database outage in {Names(databases)}",
-        _ => $"No outage in {Subject(report)}{(IsRunning(report) ? " so far" : "")}",
-    };
+        if (HasLostContact(report) && !report.Events.Any(IsFailure))
+        {
+            return "No connection to the clusters";
+        }
+        if (ShopsDown(report) is [_, ..] shops)
+        {
+            return $"Outage in {Names(shops)}";
+        }
+        if (DatabasesDown(report) is [_, ..] databases)
+        {
+            return $"Database outage in {Names(databases)}";
+        }
+        return IsRunning(report) ? $"No outage in {Subject(report)} so far" : $"No outage in {Subject(report)}";
+    }
 
     private static bool IsFailure(TimelineEvent change) => change.Step is StepNames.Break or StepNames.PodKill or StepNames.StartFault;
 
     /// <summary>For example "The shop in demo-clustera was down for 53 s; no acknowledged write was lost."</summary>
     public static string Sentence(Report report)
     {
-        var lostContact = HasLostContact(report) ? " DemoApp also lost every API server, so its own network may have failed." : "";
-        var incomplete = report.Replicas?.DuringRun is { Incomplete: > 0 } replicas
-            ? $" A part is missing: {replicas.Incomplete} of {replicas.Total} replicas did not report all requests and writes." : "";
-        var uncounted = report.Writes is { Uncounted: > 0 and var more }
-            ? $" That count may lack writes from before DemoApp's last start: attendees' cookies show {more} more as missing." : "";
-        return $"{Impact(report)}; {Writes(report)}.{Unchecked(report)}{uncounted}{lostContact}{incomplete}";
+        var text = $"{Impact(report)}; {Writes(report)}.{Unchecked(report)}";
+        if (report.Writes is { Uncounted: > 0 and var more })
+        {
+            text += $" That count may lack writes from before DemoApp's last start: attendees' cookies show {more} more as missing.";
+        }
+        if (HasLostContact(report))
+        {
+            text += " DemoApp also lost every API server, so its own network may have failed.";
+        }
+        if (report.Replicas?.DuringRun is { Incomplete: > 0 } replicas)
+        {
+            text += $" A part is missing: {replicas.Incomplete} of {replicas.Total} replicas did not report all requests and writes.";
+        }
+        return text;
     }
 
     /// <summary>Names and formats the measured figures. One that was not measured says why.</summary>
@@ -85,69 +102,112 @@ internal static class ReportHeadline
         }
     }
 
-    private static bool HasLostContact(Report report) => !report.Sites.IsEmpty && report.Sites.All(site => site.Times.StoppedAt is not null
-        && report.Events.Any(change => change is { Kind: EventKind.Reach, Value: "no" } && change.Cluster == site.Site));
+    private static bool HasLostContact(Report report) => !report.Sites.IsEmpty && report.Sites.All(site => WasUnreachable(report, site));
+
+    /// <summary>Returns whether both the cluster's database and its API server stopped answering.</summary>
+    private static bool WasUnreachable(Report report, SiteReport site) =>
+        site.Times.StoppedAt is not null
+        && report.Events.Any(change => change is { Kind: EventKind.Reach, Value: "no" } && change.Cluster == site.Site);
 
     private static string Impact(Report report)
     {
+        var shops = ShopsDown(report);
+        var databases = DatabasesDown(report);
         // Reports of earlier releases have no downtime if no attendee saw the shop return. They do have the database's.
-        if (ShopsDown(report) is [_, ..] shops && (shops.All(site => Downtime(report, site) is not null) || DatabasesDown(report) is []))
+        var prefersDatabases = databases.Length > 0 && shops.Any(site => Downtime(report, site) is null);
+        if (shops.Length > 0 && !prefersDatabases)
         {
             return Wording.List(shops.Select((site, index) =>
                 Down(report, $"{(index == 0 ? "The" : "the")} shop in {site.Site}", Downtime(report, site), IsShopStillDown(site))));
         }
-        if (DatabasesDown(report) is [_, ..] databases)
+        if (databases.Length > 0)
         {
             var outages = Wording.List(databases.Select(site =>
-                Down(report, $"testdb in {site.Site}", DatabaseDowntime(report, site), site.Times.RepairedAt is null)));
+                Down(report, $"testdb in {site.Site}", DatabaseDowntime(report, site), isStillDown: site.Times.RepairedAt is null)));
             return databases.All(site => WasServedElsewhere(report, site.Site)) ? $"{outages}, but no shop went down" : outages;
         }
         return IsRunning(report) ? $"{Subject(report)} is still serving" : $"{Subject(report)} kept serving";
     }
 
     /// <summary>That no error was seen proves nothing, unless the visitor got through while the database was down.</summary>
-    private static bool WasServedElsewhere(Report report, string site) =>
-        report.Seconds.Sites.FirstOrDefault(columns => columns.Site == site) is { Visitor: { } visitor, Database: { } database }
-        && visitor.Zip(database).Any(second => second is (StatusCodes.Status200OK, TestdbStatus.Refused or TestdbStatus.Silent));
+    private static bool WasServedElsewhere(Report report, string site)
+    {
+        var columns = report.Seconds.Sites.FirstOrDefault(candidate => candidate.Site == site);
+        if (columns is not { Visitor: { } visitor, Database: { } database })
+        {
+            return false;
+        }
+        return visitor.Zip(database).Any(second => second is (StatusCodes.Status200OK, TestdbStatus.Refused or TestdbStatus.Silent));
+    }
 
     private static string Down(Report report, string name, double? seconds, bool isStillDown)
     {
-        var time = ReportWords.WholeSeconds(seconds ?? 0);
-        return (isStillDown, IsRunning(report)) switch
+        if (seconds is null)
         {
-            _ when seconds is null => IsRunning(report) ? $"{name} is down" : $"{name} was down",
-            (true, true) => $"{name} has been down for {time}",
-            (true, false) => $"{name} was down for at least {time}",
-            _ => $"{name} was down for {time}",
+            return IsRunning(report) ? $"{name} is down" : $"{name} was down";
+        }
+
+        var time = ReportWords.WholeSeconds(seconds.Value);
+        if (isStillDown)
+        {
+            return IsRunning(report) ? $"{name} has been down for {time}" : $"{name} was down for at least {time}";
+        }
+        return $"{name} was down for {time}";
+    }
+
+    private static string Writes(Report report)
+    {
+        var isRunning = IsRunning(report);
+        if (report.Writes is { Lost: > 0 and var lost })
+        {
+            return lost == 1 ? "1 acknowledged write was lost" : $"{lost} acknowledged writes were lost";
+        }
+        if (report.Writes is { NotHere: 1 })
+        {
+            return $"1 acknowledged write {(isRunning ? "is" : "was")} still missing";
+        }
+        if (report.Writes is { NotHere: > 1 and var missing })
+        {
+            return $"{missing} acknowledged writes {(isRunning ? "are" : "were")} still missing";
+        }
+        if (report.HasOnlyUncheckedWrites && isRunning)
+        {
+            return "the acknowledged writes have not been checked yet";
+        }
+        if (report.HasOnlyUncheckedWrites)
+        {
+            return $"the {(report.Writes is null ? "earlier" : "acknowledged")} writes were not checked, because no client asked again";
+        }
+        if (report.Writes is null)
+        {
+            return isRunning ? "attendees have made no writes in this run yet" : "attendees made no writes in this run";
+        }
+        return isRunning ? "no acknowledged write has been lost so far" : "no acknowledged write was lost";
+    }
+
+    /// <summary>The count of lost writes covers only the clients that asked again. During the run, the others still can.</summary>
+    private static string Unchecked(Report report)
+    {
+        if (IsRunning(report) || report.HasOnlyUncheckedWrites)
+        {
+            return "";
+        }
+        return report.WriteCoverage?.Unchecked switch
+        {
+            1 => " 1 write was not checked.",
+            > 1 and var count => $" {count} writes were not checked.",
+            _ => "",
         };
     }
 
-    private static string Writes(Report report) => (report.Writes, IsRunning(report)) switch
+    private static bool IsShopStillDown(SiteReport site)
     {
-        ({ Lost: 1 }, _) => "1 acknowledged write was lost",
-        ({ Lost: > 1 and var lost }, _) => $"{lost} acknowledged writes were lost",
-        ({ NotHere: 1 }, var isRunning) => $"1 acknowledged write {(isRunning ? "is" : "was")} still missing",
-        ({ NotHere: > 1 and var missing }, var isRunning) => $"{missing} acknowledged writes {(isRunning ? "are" : "were")} still missing",
-        (_, true) when report.HasOnlyUncheckedWrites => "the acknowledged writes have not been checked yet",
-        (null, false) when report.HasOnlyUncheckedWrites => "the earlier writes were not checked, because no client asked again",
-        (_, false) when report.HasOnlyUncheckedWrites => "the acknowledged writes were not checked, because no client asked again",
-        (null, true) => "attendees have made no writes in this run yet",
-        (null, false) => "attendees made no writes in this run",
-        (_, true) => "no acknowledged write has been lost so far",
-        _ => "no acknowledged write was lost",
-    };
-
-    /// <summary>The count of lost writes covers only the clients that asked again. During the run, the others still can.</summary>
-    private static string Unchecked(Report report) => report.WriteCoverage?.Unchecked switch
-    {
-        _ when IsRunning(report) || report.HasOnlyUncheckedWrites => "",
-        1 => " 1 write was not checked.",
-        > 1 and var count => $" {count} writes were not checked.",
-        _ => "",
-    };
-
-    private static bool IsShopStillDown(SiteReport site) => site.Visitor is { Downtime: > 0 } visitor
-        ? visitor.IsFailing : site.Times is { BackAt: null, StoppedAt: not null, RepairedAt: null };
+        if (site.Visitor is { Downtime: > 0 } visitor)
+        {
+            return visitor.IsFailing;
+        }
+        return site.Times is { BackAt: null, StoppedAt: not null, RepairedAt: null };
+    }
 
     private static bool IsRunning(Report report) => report.EndedAt is null;
 

@@ -1,3 +1,4 @@
+using DemoApp.Features.Applications;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Model;
@@ -10,34 +11,46 @@ internal static class ReportTable
     public static readonly IReadOnlyList<string> Columns = ["section", "at", "seconds_from_break", "site", "name", "value", "by"];
 
     public static IEnumerable<ReportRow> Rows(Report report) =>
-        Totals(report)
-            .Concat(report.Events.Where(e => !ClusterEvents.OnlyCarriesFacts(e))
-                .Select(e => new ReportRow("event", e.Cluster, $"{e.Kind}") { At = e.At, Text = e.Text, By = e.By }))
-            .Concat(report.Seconds.Sites.SelectMany(site => Seconds(report, site)))
+        RunRows(report)
+            .Concat(report.Sites.SelectMany(SiteRows))
+            .Concat(WriteRows(report))
+            .Concat(FigureRows(report))
+            .Concat(report.Applications.SelectMany(ApplicationRows))
+            .Concat(EventRows(report))
+            .Concat(report.Seconds.Sites.SelectMany(site => SecondRows(report, site)))
             .Select(row => row with { Offset = Rounded((row.At - report.BeganAt)?.TotalSeconds), Number = Rounded(row.Number) });
 
-    private static IEnumerable<ReportRow> Totals(Report report)
+    private static IEnumerable<ReportRow> RunRows(Report report)
     {
         yield return new("run", null, "began") { Label = "started", At = report.BeganAt, Text = report.Cause, By = report.By };
         if (report.EndedAt is { } ended)
         {
             yield return new("run", null, "ended") { At = ended, Text = report.Ended };
         }
-        foreach (var site in report.Sites)
+    }
+
+    private static IEnumerable<ReportRow> SiteRows(SiteReport site)
+    {
+        foreach (var time in ReportWords.Times(site))
         {
-            foreach (var time in ReportWords.Times(site))
-            {
-                yield return new("time", site.Site, time.CsvName, time.Seconds) { Label = $"{time.Name}: {time.From}" };
-            }
-            foreach (var (name, count) in ReportWords.Requests(site.Requests))
-            {
-                yield return new("requests", site.Site, name, count);
-            }
+            yield return new("time", site.Site, time.CsvName, time.Seconds) { Label = $"{time.Name}: {time.From}" };
         }
+        foreach (var (name, count) in ReportWords.Requests(site.Requests))
+        {
+            yield return new("requests", site.Site, name, count);
+        }
+    }
+
+    private static IEnumerable<ReportRow> WriteRows(Report report)
+    {
         foreach (var (label, name, count) in ReportWords.WriteCounts(report))
         {
             yield return new("writes", null, name, count) { Label = label, Text = count is null ? ReportWords.NotSeen : null };
         }
+    }
+
+    private static IEnumerable<ReportRow> FigureRows(Report report)
+    {
         foreach (var row in ReportFigures.Subjects(report).SelectMany(site => Durations("cluster", ReportFigures.Measure(report, site))))
         {
             yield return row;
@@ -51,22 +64,27 @@ internal static class ReportTable
             }
             yield return new("headline", headline.Cluster, "writesLost", headline.WritesLost);
         }
-        foreach (var one in report.Applications)
+    }
+
+    private static IEnumerable<ReportRow> ApplicationRows(ApplicationView app)
+    {
+        yield return new("application", app.Site, $"{app.Name}: back after testdb, in s", app.BackAfterSeconds)
         {
-            yield return new("application", one.Site, $"{one.Name}: back after testdb, in s", one.BackAfterSeconds)
-            {
-                Label = $"{one.Name}: reconnect time after testdb returned, in s",
-            };
-            yield return new("application", one.Site, $"{one.Name}: longest wait, in s", one.Outage?.LongestWaitSeconds);
-            yield return new("application", one.Site, $"{one.Name}: unanswered", one.Outage?.Unanswered);
-            yield return new("application", one.Site, $"{one.Name}: errors", one.Outage?.Errors);
-            if (one.Failover is { } failover)
-            {
-                yield return new("application", one.Site, $"{one.Name}: failed over") { At = failover.MovedAt, Text = failover.To };
-                yield return new("application", one.Site, $"{one.Name}: failed back") { At = failover.ReturnedAt };
-            }
+            Label = $"{app.Name}: reconnect time after testdb returned, in s",
+        };
+        yield return new("application", app.Site, $"{app.Name}: longest wait, in s", app.Outage?.LongestWaitSeconds);
+        yield return new("application", app.Site, $"{app.Name}: unanswered", app.Outage?.Unanswered);
+        yield return new("application", app.Site, $"{app.Name}: errors", app.Outage?.Errors);
+        if (app.Failover is { } failover)
+        {
+            yield return new("application", app.Site, $"{app.Name}: failed over") { At = failover.MovedAt, Text = failover.To };
+            yield return new("application", app.Site, $"{app.Name}: failed back") { At = failover.ReturnedAt };
         }
     }
+
+    private static IEnumerable<ReportRow> EventRows(Report report) => report.Events
+        .Where(change => !ClusterEvents.OnlyCarriesFacts(change))
+        .Select(change => new ReportRow("event", change.Cluster, $"{change.Kind}") { At = change.At, Text = change.Text, By = change.By });
 
     private static ReportRow[] Durations(string section, HeadlineFigures figures) =>
     [
@@ -76,20 +94,22 @@ internal static class ReportTable
         new(section, figures.Cluster, "podsBackSeconds", figures.PodsBackSeconds),
     ];
 
-    private static IEnumerable<ReportRow> Seconds(Report report, SiteColumns site)
+    private static IEnumerable<ReportRow> SecondRows(Report report, SiteColumns site)
     {
         for (var i = 0; i < report.Seconds.At.Length; i++)
         {
             var at = DateTimeOffset.FromUnixTimeSeconds(report.Seconds.At[i]);
-            foreach (var (name, value) in new (string, double?)[]
-            {
+            (string Name, double? Value)[] cells =
+            [
                 ("200", site.Ok[i]), ("500", site.Refused[i]), ("504", site.Silent[i]), ("429", site.Busy[i]), ("other", site.Other[i]),
                 ("p50_ms", site.P50[i]), ("p99_ms", site.P99[i]), ("lag_ms", site.LagMs[i]), ("backlog", site.Backlog[i]),
                 ("visitor_status", site.Visitor?[i]), ("visitor_ms", site.VisitorMs?[i]),
-            })
+            ];
+            foreach (var (name, value) in cells.Where(cell => cell.Value is not null))
             {
                 // A count of zero gets no row, but a lag or backlog of zero is a measurement.
-                if (value is not null && (value != 0 || name is "lag_ms" or "backlog"))
+                var keepsZero = name is "lag_ms" or "backlog";
+                if (value != 0 || keepsZero)
                 {
                     yield return new("second", site.Site, name, value) { At = at };
                 }

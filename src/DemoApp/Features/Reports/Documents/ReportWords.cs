@@ -6,7 +6,7 @@ using DemoApp.Platform.Settings;
 
 namespace DemoApp.Features.Reports.Documents;
 
-/// <summary>A report's figures as words, the same in every format. What is null was not seen, and is never a 0.</summary>
+/// <summary>Words a report's figures, the same in every format. A null figure reads "not seen", and never 0.</summary>
 internal static class ReportWords
 {
     public const string NotSeen = "not seen";
@@ -14,8 +14,11 @@ internal static class ReportWords
     private const string FailoverSpan = "first error → first success via failover";
     private const string RepairSpan = "break → local testdb is stable again";
 
-    public static string Began(Report report) =>
-        $"{At(report.BeganAt)}, {report.CauseLabel}{(report.By is { } by ? $", by {by}" : "")}";
+    public static string Began(Report report)
+    {
+        var began = $"{At(report.BeganAt)}, {report.CauseLabel}";
+        return report.By is null ? began : $"{began}, by {report.By}";
+    }
 
     public static string Ended(Report report) => report switch
     {
@@ -68,10 +71,11 @@ internal static class ReportWords
     {
         var writes = report.Writes;
         // Without a check, a count of 0 is no measurement.
-        var found = report.HasOnlyUncheckedWrites && writes is { NotHere: 0, Late: 0 } ? null : writes;
+        var isUnmeasured = report.HasOnlyUncheckedWrites && writes is { NotHere: 0, Late: 0 };
+        var measured = isUnmeasured ? null : writes;
         yield return ("acknowledged", "acknowledged", writes?.Acknowledged);
-        yield return ("missing at the end", "not here at the end", found?.NotHere);
-        yield return ("arrived late", "came late", found?.Late);
+        yield return ("missing at the end", "not here at the end", measured?.NotHere);
+        yield return ("arrived late", "came late", measured?.Late);
         yield return ("lost", "lost", report.WritesLost);
         if (report.WriteCoverage is { Unchecked: > 0 } coverage)
         {
@@ -85,9 +89,16 @@ internal static class ReportWords
 
     public static IEnumerable<(string Name, string Count)> Writes(Report report)
     {
+        foreach (var row in WriteCounts(report))
+        {
+            yield return (row.Name, Count(row.Count));
+        }
+
         var earlier = report.Writes?.Total - report.Writes?.Acknowledged;
-        return WriteCounts(report).Select(row => (row.Name, Count(row.Count)))
-            .Concat(earlier > 0 ? [("acknowledged earlier", Count(earlier))] : []);
+        if (earlier > 0)
+        {
+            yield return ("acknowledged earlier", Count(earlier));
+        }
     }
 
     public static string Duration(double? seconds) => seconds switch
@@ -98,11 +109,11 @@ internal static class ReportWords
         _ => WholeSeconds(seconds.Value),
     };
 
-    public static string WholeSeconds(double seconds) => (long)Math.Round(seconds) switch
+    public static string WholeSeconds(double seconds)
     {
-        0 when seconds > 0 => "under 1 s",
-        var whole => DurationText.ForPeople(whole),
-    };
+        var whole = (long)Math.Round(seconds);
+        return whole == 0 && seconds > 0 ? "under 1 s" : DurationText.ForPeople(whole);
+    }
 
     public static string Milliseconds(double? ms) => ms is null ? NotSeen : string.Create(CultureInfo.InvariantCulture, $"{ms:0.#} ms");
 
@@ -110,7 +121,7 @@ internal static class ReportWords
 
     public static string Clock(DateTimeOffset at) => at.UtcDateTime.ToString("HH:mm:ss.f", CultureInfo.InvariantCulture);
 
-    /// <summary>Seconds from the break.</summary>
+    /// <summary>Formats the seconds from the break to the event, with a sign.</summary>
     public static string Offset(Report report, TimelineEvent seen) =>
         string.Create(CultureInfo.InvariantCulture, $"{(seen.At - report.BeganAt).TotalSeconds:+0.0;-0.0;+0.0}");
 
@@ -124,10 +135,21 @@ internal static class ReportWords
 internal sealed record TimeRow(
     string Name, string From, double? Seconds, string CsvName, string? Detail = null, bool IsWhole = false, bool IsShown = true)
 {
-    public string Words => Seconds switch
+    public string Words
     {
-        { } seconds when IsWhole => ReportWords.WholeSeconds(seconds),
-        not null when Detail is not null => $"{ReportWords.Duration(Seconds)} ({Detail})",
-        _ => ReportWords.Duration(Seconds),
-    };
+        get
+        {
+            if (Seconds is not { } seconds)
+            {
+                return ReportWords.NotSeen;
+            }
+            if (IsWhole)
+            {
+                return ReportWords.WholeSeconds(seconds);
+            }
+
+            var duration = ReportWords.Duration(seconds);
+            return Detail is null ? duration : $"{duration} ({Detail})";
+        }
+    }
 }
