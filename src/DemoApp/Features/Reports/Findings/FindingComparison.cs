@@ -40,11 +40,21 @@ internal static class FindingComparison
     public static Judgement Judge(string? cluster, string? kind, IReadOnlyList<Cause> causes, string? firstBroken)
     {
         var isCluster = causes.Count == 0 ? firstBroken == cluster : causes.Any(cause => cause.Cluster == cluster);
-        // Without a known cause, the kind cannot be judged. In a correct cluster, only what happened there counts.
-        bool? isKind = kind is null || causes.Count == 0 ? null
-            : causes.Any(cause => cause.Kind == kind && (!isCluster || cause.Cluster == cluster));
-        var verdict = !isCluster || isKind == false ? Wrong : kind is null ? Incomplete : isKind is null ? Unverified : Right;
-        return new(isCluster, isKind, verdict);
+        if (kind is null)
+        {
+            return new(isCluster, IsKind: null, isCluster ? Incomplete : Wrong);
+        }
+
+        // Without a known cause, the kind cannot be judged.
+        if (causes.Count == 0)
+        {
+            return new(isCluster, IsKind: null, isCluster ? Unverified : Wrong);
+        }
+
+        // In a correct cluster, only what happened there counts.
+        var candidates = isCluster ? causes.Where(cause => cause.Cluster == cluster) : causes;
+        var isKind = candidates.Any(cause => cause.Kind == kind);
+        return new(isCluster, isKind, isCluster && isKind ? Right : Wrong);
     }
 
     /// <summary>
@@ -57,7 +67,7 @@ internal static class FindingComparison
             .SelectMany(operation => operation.Clusters.Select(cluster => new Cause(operation.Kind.Name, cluster))).ToArray();
         return recorded.Concat(report.Events
             .Where(seen =>
-                seen is { Kind: EventKind.Recovery, Value: "true", Cluster: { } cluster } && recorded.All(one => one.Cluster != cluster))
+                seen is { Kind: EventKind.Recovery, Value: "true", Cluster: { } name } && recorded.All(cause => cause.Cluster != name))
             .Select(seen => new Cause(BreakKind.Id, seen.Cluster!)));
     }
 
@@ -75,8 +85,7 @@ internal static class FindingComparison
     private static TimelineEvent Annotate(TimelineEvent finding, IReadOnlyList<Cause> causes, Report report)
     {
         var judged = Judge(finding.Cluster, finding.Value, causes, report.FirstBroken()?.Site);
-        var kind = finding.Value is null ? " No cause named."
-            : judged.IsKind is { } known ? $" {Verdict(known)} cause ({Causes.Describe(finding.Value)})." : "";
+        var kind = DescribeKind(finding.Value, judged.IsKind);
         var actual = causes.Count == 0 ? $"First symptom: {report.Cause}" : $"Actual cause: {string.Join(", ", causes)}";
         var verdict = $"({Verdict(judged.IsCluster)} cluster.{kind} {actual})";
         return finding with
@@ -85,6 +94,16 @@ internal static class FindingComparison
             Diagnosis = $"{finding.Diagnosis ?? finding.Text} {verdict}",
             Value = judged.Verdict,
         };
+    }
+
+    private static string DescribeKind(string? kind, bool? isCorrect)
+    {
+        if (kind is null)
+        {
+            return " No cause named.";
+        }
+
+        return isCorrect is { } known ? $" {Verdict(known)} cause ({Causes.Describe(kind)})." : "";
     }
 
     private static string Verdict(bool isCorrect) => isCorrect ? "Correct" : "Wrong";

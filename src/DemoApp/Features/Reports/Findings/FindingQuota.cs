@@ -29,18 +29,26 @@ internal sealed class FindingQuota
                 currentRun = run;
                 taken.Clear();
             }
-            var teams = taken.Where(one => Equals(one.Address, address)).Select(one => one.Team).ToArray();
-            var reason = teams.Count(name => name.Equals(team, StringComparison.OrdinalIgnoreCase)) >= MaxPerTeam
-                ? $"'{team}' has already submitted {MaxPerTeam} findings for this outage. If that was another team, use a different name."
-                : teams.Length >= MaxPerAddress ? $"Your address has already submitted {MaxPerAddress} findings for this outage."
-                : taken.Count >= MaxPerRun ? $"This outage already has {MaxPerRun} findings."
-                : null;
-            if (reason is not null)
+            if (FindExceededLimitLocked(address, team) is { } reason)
             {
                 return OperationRefusal.Conflict("Too many findings", reason);
             }
             taken.Add((address, team));
             return null;
         }
+    }
+
+    private string? FindExceededLimitLocked(IPAddress? address, string team)
+    {
+        var fromAddress = taken.Where(finding => Equals(finding.Address, address)).ToArray();
+        if (fromAddress.Count(finding => finding.Team.Equals(team, StringComparison.OrdinalIgnoreCase)) >= MaxPerTeam)
+        {
+            return $"'{team}' has already submitted {MaxPerTeam} findings for this outage. If that was another team, use a different name.";
+        }
+        if (fromAddress.Length >= MaxPerAddress)
+        {
+            return $"Your address has already submitted {MaxPerAddress} findings for this outage.";
+        }
+        return taken.Count >= MaxPerRun ? $"This outage already has {MaxPerRun} findings." : null;
     }
 }

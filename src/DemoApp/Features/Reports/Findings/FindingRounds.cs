@@ -14,7 +14,7 @@ internal sealed class FindingRounds(
     private readonly Lock gate = new();
 
     /// <summary>The last round, unless that was a drill's, which is stored with its drill.</summary>
-    private FindingRound? hidden;
+    private FindingRound? lastRound;
 
     public FindingsView Current
     {
@@ -23,7 +23,7 @@ internal sealed class FindingRounds(
             lock (gate)
             {
                 var round = FindOpenLocked();
-                return Describe(round ?? hidden ?? FindFinishedDrill(), isOpen: round is { IsRevealed: false });
+                return Describe(round ?? FindLastLocked(), isOpen: round is { IsRevealed: false });
             }
         }
     }
@@ -36,9 +36,12 @@ internal sealed class FindingRounds(
         lock (gate)
         {
             var round = WithCauses(FindOpenLocked() ?? throw NoRound());
-            return round.IsRevealed
-                ? throw new OperationRefusedException(OperationRefusal.Conflict("Too late", "The answer has been revealed."))
-                : SaveLocked(round.With(judge(round), submitter));
+            if (round.IsRevealed)
+            {
+                throw new OperationRefusedException(OperationRefusal.Conflict("Too late", "The answer has been revealed."));
+            }
+
+            return SaveLocked(round.With(judge(round), submitter));
         }
     }
 
@@ -48,7 +51,13 @@ internal sealed class FindingRounds(
     {
         lock (gate)
         {
-            var round = FindOpenLocked() is { } open ? WithCauses(open) : hidden ?? FindFinishedDrill() ?? throw NoRound();
+            var open = FindOpenLocked();
+            var round = open is null ? FindLastLocked() : WithCauses(open);
+            if (round is null)
+            {
+                throw NoRound();
+            }
+
             return Describe(SaveLocked(round with { IsRevealed = true }), isOpen: false);
         }
     }
@@ -59,38 +68,69 @@ internal sealed class FindingRounds(
     private static string DescribeCause(string kind, IEnumerable<Cause> causes) =>
         $"{Causes.Describe(kind)} in {Wording.List(causes.Select(cause => cause.Cluster))}";
 
+    private FindingRound? FindLastLocked() => lastRound ?? FindFinishedDrill();
+
     private FindingRound? FindFinishedDrill() => drills.Last is { IsOver: true, StartedAt: not null } drill ? drill.Round : null;
 
     private FindingRound? FindOpenLocked()
     {
         if (story.IsDrilling)
         {
-            hidden = null;
+            lastRound = null;
             return drills.Last is { Status: DrillStatus.Running } drill ? drill.Round : null;
         }
 
-        var id = !options.Hidden ? null : runs.Current is { Run: { Hurt: true } run } ? run.Id
-            : ActiveFaults().Max(active => active.Fault.Since) is { } since ? $"fault-{since.ToUnixTimeSeconds()}" : null;
-        return id is null ? null : hidden?.Id == id ? hidden : new(id, []);
+        if (FindHiddenIncidentId() is not { } id)
+        {
+            return null;
+        }
+
+        return lastRound?.Id == id ? lastRound : new(id, []);
+    }
+
+    /// <returns>The id of the run, or of the newest active fault if there is no outage. Null if no incident is hidden.</returns>
+    private string? FindHiddenIncidentId()
+    {
+        if (!options.Hidden)
+        {
+            return null;
+        }
+
+        if (runs.Current is { Run.Hurt: true } page)
+        {
+            return page.Run.Id;
+        }
+
+        return ActiveFaults().Max(active => active.Fault.Since) is { } since ? $"fault-{since.ToUnixTimeSeconds()}" : null;
     }
 
     /// <summary>Outside a drill the causes are observed, and more may be added while the outage lasts.</summary>
-    private FindingRound WithCauses(FindingRound round) => round.Id == drills.Last?.Id ? round : round with
+    private FindingRound WithCauses(FindingRound round) => BelongsToDrill(round) ? round : round with { Causes = ObserveCauses() };
+
+    private bool BelongsToDrill(FindingRound round) => round.Id == drills.Last?.Id;
+
+    private ImmutableArray<Cause> ObserveCauses()
     {
-        Causes = runs.Current is { Run.Hurt: true } page
-            ? FindingComparison.FindCauses(reports.Build(page, null))
-            : [.. ActiveFaults().SelectMany(active => FindingComparison.FindCauses(active.Cluster, active.Fault)).Distinct()],
-    };
+        if (runs.Current is { Run.Hurt: true } page)
+        {
+            return FindingComparison.FindCauses(reports.Build(page, null));
+        }
+
+        return [.. ActiveFaults().SelectMany(active => FindingComparison.FindCauses(active.Cluster, active.Fault)).Distinct()];
+    }
 
     private FindingRound SaveLocked(FindingRound round)
     {
-        if (round.Id == drills.Last?.Id)
+        if (BelongsToDrill(round))
         {
             drills.Update(round.Id, drill => drill with { Round = round });
-            return round;
+        }
+        else
+        {
+            lastRound = round;
         }
 
-        return hidden = round;
+        return round;
     }
 
     private IEnumerable<(string Cluster, FaultView Fault)> ActiveFaults() =>
@@ -99,13 +139,22 @@ internal sealed class FindingRounds(
     private FindingsView Describe(FindingRound? round, bool isOpen)
     {
         var view = new FindingsView(round?.Id, isOpen, round?.Findings.Length ?? 0);
-        return round is not { IsRevealed: true } ? view : view with
+        return round is { IsRevealed: true } ? view with { Answer = DescribeAnswer(round), Findings = round.Findings } : view;
+    }
+
+    private string DescribeAnswer(FindingRound round)
+    {
+        if (drills.Last is { } drill && drill.Id == round.Id)
         {
-            Answer = drills.Last is { } drill && drill.Id == round.Id ? drill.Script.Cause
-                : round.Causes.IsEmpty ? "DemoApp did not see what caused this outage."
-                : $"The cause was {Wording.List(round.Causes.GroupBy(cause => cause.Kind, DescribeCause))}.",
-            Findings = round.Findings,
-        };
+            return drill.Script.Cause;
+        }
+
+        if (round.Causes.IsEmpty)
+        {
+            return "DemoApp did not see what caused this outage.";
+        }
+
+        return $"The cause was {Wording.List(round.Causes.GroupBy(cause => cause.Kind, DescribeCause))}.";
     }
 }
 

@@ -59,10 +59,20 @@ internal sealed class FindingService(
             Diagnosis = cause,
             Causes = isDrill || outage is null ? round.Causes : null,
         });
-        var next = isDrill ? "When the drill is over, its debrief will compare your finding with the actual cause: /drill"
-            : outage is null ? "When the presenter reveals the answer, /api/v1/findings will show the verdict."
-            : $"When the outage is over, its report will compare your finding with the actual cause: /report/{outage.Run.Id}";
-        return new(at, cluster, cause, kind, by, next);
+        return new(at, cluster, cause, kind, by, DescribeNextStep(isDrill, outage));
+    }
+
+    private static string DescribeNextStep(bool isDrill, RunPage? outage)
+    {
+        if (isDrill)
+        {
+            return "When the drill is over, its debrief will compare your finding with the actual cause: /drill";
+        }
+        if (outage is null)
+        {
+            return "When the presenter reveals the answer, /api/v1/findings will show the verdict.";
+        }
+        return $"When the outage is over, its report will compare your finding with the actual cause: /report/{outage.Run.Id}";
     }
 
     /// <returns>Null if the field is empty.</returns>
