@@ -23,7 +23,7 @@ internal static class LegacyFacts
         }
 
         var clusters = report.Start.DistinctBy(cluster => cluster.Name).ToDictionary(cluster => cluster.Name);
-        Update([.. clusters.Keys]);
+        EstimateAndStore([.. clusters.Keys]);
         return report with { Start = [.. clusters.Values], Events = [.. report.Events.Select(WithFacts)] };
 
         TimelineEvent WithFacts(TimelineEvent change)
@@ -35,10 +35,10 @@ internal static class LegacyFacts
             clusters[changed] = clusters[changed].After(change);
             // A shop on the route group depends on the other clusters too.
             var affected = clusters.Keys.Where(name => name == changed || clusters[name].Facts!.Route == TestdbRoute.Group);
-            return change with { Facts = Update([.. affected]) };
+            return change with { Facts = EstimateAndStore([.. affected]) };
         }
 
-        Dictionary<string, RecordedFacts> Update(string[] names)
+        Dictionary<string, RecordedFacts> EstimateAndStore(string[] names)
         {
             var estimates = names.ToDictionary(name => name, name => Estimate(name, clusters));
             foreach (var (name, facts) in estimates)
@@ -51,7 +51,9 @@ internal static class LegacyFacts
 
     private static RecordedFacts Estimate(string name, Dictionary<string, ClusterStart> clusters)
     {
-        var (recorded, previous) = (clusters[name].Values, clusters[name].Facts);
+        var recorded = clusters[name].Values;
+        var previous = clusters[name].Facts;
+        var reach = recorded.GetValueOrDefault(EventKind.Reach);
         var route = recorded.GetValueOrDefault(EventKind.Route) ?? TestdbRoute.Own;
         var federated = recorded.GetValueOrDefault(EventKind.Federated) ?? None;
         var faults = FaultEvents.Parse(recorded.GetValueOrDefault(EventKind.Faults));
@@ -63,13 +65,12 @@ internal static class LegacyFacts
             TestdbRoute.Group => clusters.Values.Select(cluster => DatabaseOf(cluster.Values)),
             _ => Rows(federated).Select(row => ParseStatus(row[^1])),
         };
-        var facts = new ClusterFacts(
-            name, RecOf(name, recorded), FindQuorum(recorded, previous), database, route,
-            BestFirst.FirstOrDefault(behindRoute.Contains))
+        var routeStatus = BestFirst.FirstOrDefault(behindRoute.Contains);
+        var facts = new ClusterFacts(name, RecOf(name, recorded), FindQuorum(recorded, previous), database, route, routeStatus)
         {
-            HasKubernetes = recorded.GetValueOrDefault(EventKind.Reach) != None,
-            IsCurrent = recorded.GetValueOrDefault(EventKind.Reach) != "no",
-            ArePodsVisible = recorded.GetValueOrDefault(EventKind.Reach) != "no",
+            HasKubernetes = reach != None,
+            IsCurrent = reach != "no",
+            ArePodsVisible = reach != "no",
             IsFederated = federated != None,
             Faults = [.. faults.Select(fault => fault.Kind)],
             IsBlocked = faults.Any(fault => fault.Blocks),
@@ -89,12 +90,11 @@ internal static class LegacyFacts
 
         var slots = pods.Max(pod => OrdinalOf(pod.Name) ?? 0) + 1;
         var size = Math.Max(MinNodes, int.IsOddInteger(slots) ? slots : slots + 1);
-        var isUp = DatabaseOf(recorded) == TestdbStatus.Serving
-            && RecOf("", recorded) is { IsUp: true, IsRecovering: false };
-        return new(isUp ? size : Math.Max(size, sizeBefore), pods);
+        var isHealthy = DatabaseOf(recorded) == TestdbStatus.Serving && RecOf("", recorded) is { IsUp: true, IsRecovering: false };
+        return new(isHealthy ? size : Math.Max(size, sizeBefore), pods);
     }
 
-    /// <summary>The cells of each line of a value that is a table.</summary>
+    /// <summary>Splits a value that is a table into the cells of each line.</summary>
     private static IEnumerable<string[]> Rows(string value) => LinesOf(value).Select(line => line.Split(' '));
 
     /// <summary>Labels are not recorded. Only database pods belong to a StatefulSet, so only their names end in an ordinal.</summary>
@@ -102,9 +102,11 @@ internal static class LegacyFacts
         Rows(values?.GetValueOrDefault(EventKind.Pods) ?? None).Where(row => row.Length > 2)
             .Select(row => new PodSnapshot(row[0], row[1], row[2], "", "", null) { IsNode = OrdinalOf(row[0]) is not null });
 
-    private static int? OrdinalOf(string pod) =>
-        pod.Split('-')[^1] is { Length: <= 2 } suffix && int.TryParse(suffix, CultureInfo.InvariantCulture, out var ordinal)
-            ? ordinal : null;
+    private static int? OrdinalOf(string pod)
+    {
+        var suffix = pod.Split('-')[^1];
+        return suffix.Length <= 2 && int.TryParse(suffix, CultureInfo.InvariantCulture, out var ordinal) ? ordinal : null;
+    }
 
     private static RecSnapshot? RecOf(string name, IReadOnlyDictionary<EventKind, string>? values)
     {

@@ -12,7 +12,7 @@ using DemoApp.Platform.Files;
 namespace DemoApp.Features.Reports.Storage;
 
 /// <summary>
-/// The records: the run that goes on, the last that ended, and those kept. While the store cannot be read, those in memory are still
+/// Serves the reports of the current run, of the recent runs and of the store. While the store cannot be read, those in memory are still
 /// served, and a call that has nothing else to return throws <see cref="OperationRefusedException"/> with status 503.
 /// </summary>
 internal sealed partial class ReportShelf(
@@ -22,22 +22,31 @@ internal sealed partial class ReportShelf(
     public ReportShelf For(ClaimsPrincipal? caller) =>
         story.IsHiddenFrom(caller) ? new(runs, writer, store, story, logger, isHiding: true) : this;
 
-    /// <summary>The run that goes on, else the last one; null: there was none.</summary>
+    /// <summary>Returns the report of the current run, or else of the last one. Null if there has been no run.</summary>
     public async Task<Report?> CurrentAsync(CancellationToken cancellationToken)
     {
-        if (Current is { } page)
+        if (VisibleRun is { } page)
         {
             return Shown(writer.BuildCurrent(page));
         }
-        return Shown(writer.Recent.FirstOrDefault())
-            ?? ((await ListAsync(cancellationToken)) is [var newest, ..] ? await FindAsync(newest.Id, cancellationToken) : null);
+        if (writer.Recent.FirstOrDefault() is { } recent)
+        {
+            return Shown(recent);
+        }
+
+        var stored = await ListAsync(cancellationToken);
+        return stored is [var newest, ..] ? await FindAsync(newest.Id, cancellationToken) : null;
     }
 
-    /// <summary>Those that ended, the newest first.</summary>
+    /// <summary>Lists the reports of the runs that have ended, the newest first.</summary>
     public async Task<ImmutableArray<ReportSummary>> ListAsync(CancellationToken cancellationToken)
     {
         var list = await ListAvailableAsync(cancellationToken);
-        return list is { IsComplete: false, Reports.IsEmpty: true } ? throw Unavailable() : list.Reports;
+        if (list is { IsComplete: false, Reports.IsEmpty: true })
+        {
+            throw Unavailable();
+        }
+        return list.Reports;
     }
 
     /// <summary>Lists the same without failing, for a caller that has something else to show.</summary>
@@ -46,10 +55,13 @@ internal sealed partial class ReportShelf(
         var recent = writer.Recent.Select(report => report.Summarize());
         try
         {
-            var kept = await ReadAsync(store.ListCachedAsync(cancellationToken));
-            // What is kept of the run that goes on is for the next start.
-            kept = runs.Current is { } page ? kept.RemoveAll(report => report.Id == page.Run.Id) : kept;
-            return new([.. recent.Take(1).UnionBy(kept, report => report.Id).Select(Shown)], IsComplete: true);
+            var stored = await ReadAsync(store.ListCachedAsync(cancellationToken));
+            if (runs.Current is { } page)
+            {
+                // The current run is stored only so that it can be resumed after a restart.
+                stored = stored.RemoveAll(report => report.Id == page.Run.Id);
+            }
+            return new([.. recent.Take(1).UnionBy(stored, report => report.Id).Select(Shown)], IsComplete: true);
         }
         catch (OperationRefusedException)
         {
@@ -60,7 +72,7 @@ internal sealed partial class ReportShelf(
     /// <exception cref="NewerFormatException">A later release wrote it.</exception>
     public async Task<Report?> FindAsync(string id, CancellationToken cancellationToken)
     {
-        if (Current is { } page && page.Run.Id == id)
+        if (VisibleRun is { } page && page.Run.Id == id)
         {
             return Shown(writer.BuildCurrent(page));
         }
@@ -74,7 +86,7 @@ internal sealed partial class ReportShelf(
     /// <summary>Reads the run that goes on, and then those that have ended. The list has no report that a later release wrote.</summary>
     public async IAsyncEnumerable<Report> ReadNewestFirstAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        if (Current is { } page)
+        if (VisibleRun is { } page)
         {
             yield return Shown(writer.BuildCurrent(page))!;
         }
@@ -110,11 +122,17 @@ internal sealed partial class ReportShelf(
         }
     }
 
-    /// <summary>An operation alone says where something is about to happen: who may not know it waits for the first sign.</summary>
-    private RunPage? Current => runs.Current is { } page && (page.Run.Hurt || !isHiding) ? page : null;
+    /// <summary>A run without a symptom would reveal where something is about to happen, so it is hidden along with the cause.</summary>
+    private RunPage? VisibleRun
+    {
+        get
+        {
+            var page = runs.Current;
+            return isHiding && page is { Run.Hurt: false } ? null : page;
+        }
+    }
 
-    private ReportSummary Shown(ReportSummary report) =>
-        isHiding && !IsOver(report.Status, report.EndReason) ? HiddenReport.Of(report) : report;
+    private ReportSummary Shown(ReportSummary report) => HidesCause(report.Status, report.EndReason) ? HiddenReport.Of(report) : report;
 
     private Report? Shown(Report? report)
     {
@@ -123,13 +141,26 @@ internal sealed partial class ReportShelf(
             return null;
         }
 
-        var shown = isHiding && !IsOver(report.Status, report.EndReason) ? HiddenReport.Of(report) : FindingComparison.Of(report);
+        var shown = HidesCause(report.Status, report.EndReason) ? HiddenReport.Of(report) : FindingComparison.Of(report);
         return ReportFigures.AddTo(EventAnnotations.Add(shown));
     }
 
-    /// <summary>The record of a run may end while its outage goes on: when the program is stopped, or after the longest time.</summary>
-    private bool IsOver(string status, EndReason? reason) =>
-        (status == "ended" && reason != EndReason.TooLong) || (status != "running" && runs is { Current: null, IsVerified: true });
+    private bool HidesCause(string status, EndReason? reason) => isHiding && !IsOutageOver(status, reason);
+
+    private bool IsOutageOver(string status, EndReason? reason)
+    {
+        if (status == "running")
+        {
+            return false;
+        }
+        if (status == "ended" && reason != EndReason.TooLong)
+        {
+            return true;
+        }
+
+        // The program was stopped, or the run reached its maximum length, so the outage may have gone on after its report ended.
+        return runs is { Current: null, IsVerified: true };
+    }
 
     private static partial class Log
     {

@@ -7,8 +7,8 @@ using DemoApp.Platform.Files;
 namespace DemoApp.Features.Reports.Storage;
 
 /// <summary>
-/// Saves, prunes, lists and parses the stored reports. Viewers share each read for a moment, so that a room costs the API server no more
-/// than one of them. Everybody else reads what is stored now, because another replica may just have saved it.
+/// Saves, prunes, lists and parses the stored reports. Viewers share each read for a moment, so that a whole room costs the API server no
+/// more than one viewer. Other callers read what is stored now, because another replica may just have saved it.
 /// </summary>
 /// <param name="storage">Null if no reports are kept.</param>
 internal sealed partial class ReportStore(IReportStorage? storage, int maxReports, TimeProvider time, ILogger<ReportStore> logger)
@@ -37,8 +37,11 @@ internal sealed partial class ReportStore(IReportStorage? storage, int maxReport
     }
 
     /// <returns>Null if there is none, or if it cannot be read, which the log then says.</returns>
-    public async Task<Report?> FindAsync(string id, CancellationToken ct) =>
-        (await ListEntriesAsync(ct)).FirstOrDefault(entry => entry.Id == id) is { } found ? await ReadAsync(found, ct) : null;
+    public async Task<Report?> FindAsync(string id, CancellationToken ct)
+    {
+        var entries = await ListEntriesAsync(ct);
+        return entries.FirstOrDefault(entry => entry.Id == id) is { } found ? await ReadAsync(found, ct) : null;
+    }
 
     /// <inheritdoc cref="FindAsync"/>
     public async Task<Report?> FindNewestAsync(CancellationToken ct) =>
@@ -63,7 +66,8 @@ internal sealed partial class ReportStore(IReportStorage? storage, int maxReport
     /// <exception cref="IOException">Its file could not be opened.</exception>
     public async Task<Report?> FindCachedAsync(string id, CancellationToken ct)
     {
-        if ((await CacheAsync("entries", ListEntriesAsync, ct)).FirstOrDefault(entry => entry.Id == id) is not { } found)
+        var entries = await CacheAsync("entries", ListEntriesAsync, ct);
+        if (entries.FirstOrDefault(entry => entry.Id == id) is not { } found)
         {
             return null;
         }
@@ -101,42 +105,54 @@ internal sealed partial class ReportStore(IReportStorage? storage, int maxReport
 
     private async Task<Report?> ReadAsync(ReportEntry entry, CancellationToken ct)
     {
-        if (storage is null || FindParsed(entry) is { Summary: null })
+        if (storage is null || IsKnownAsUnusable(entry))
         {
             return null;
         }
 
-        var (id, name) = (entry.Id, storage.Describe(entry.Id));
+        var id = entry.Id;
+        var name = storage.Describe(id);
         try
         {
-            var report = await storage.ReadAsync(id, ct) is { } text ? ReportJson.Read(text, $"Report {id}") : null;
+            var text = await storage.ReadAsync(id, ct);
+            var report = text is null ? null : ReportJson.Read(text, $"Report {id}");
             parsed[id] = new(entry.Version, report?.Summarize());
             unreadable.Remove(name);
             return report;
         }
         catch (JsonException e)
         {
-            parsed[id] = new(entry.Version, null);
+            parsed[id] = new(entry.Version, Summary: null);
             unreadable.Add(name, e.Message);
         }
         catch (NewerFormatException e)
         {
-            parsed[id] = new(entry.Version, null, e.Message);
+            parsed[id] = new(entry.Version, Summary: null, NewerFormat: e.Message);
             Log.Newer(logger, e.Message);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            parsed[id] = new(entry.Version, null, ReadError: e.Message);
+            parsed[id] = new(entry.Version, Summary: null, ReadError: e.Message);
             unreadable.Add(name, e.Message);
         }
         return null;
     }
 
-    /// <summary>A file can become readable without changing, so one that could not be opened is tried again.</summary>
-    private Parsed? FindParsed(ReportEntry entry) =>
-        parsed.TryGetValue(entry.Id, out var known) && known.Version == entry.Version && known.ReadError is null ? known : null;
+    private bool IsKnownAsUnusable(ReportEntry entry) => FindParsed(entry) is { Summary: null };
 
-    /// <summary>An error is shared too. A viewer who leaves does not cancel the read for the others.</summary>
+    /// <returns>Null if this version of the report has yet to be read.</returns>
+    private Parsed? FindParsed(ReportEntry entry)
+    {
+        if (!parsed.TryGetValue(entry.Id, out var known) || known.Version != entry.Version)
+        {
+            return null;
+        }
+
+        // A file can become readable without changing, so one that could not be opened is tried again.
+        return known.ReadError is null ? known : null;
+    }
+
+    /// <summary>Shares a read and its error among viewers. A viewer who leaves does not cancel it for the others.</summary>
     private Task<T> CacheAsync<T>(string key, Func<CancellationToken, Task<T>> read, CancellationToken ct)
     {
         lock (cachedReads)
@@ -148,7 +164,8 @@ internal sealed partial class ReportStore(IReportStorage? storage, int maxReport
             }
             if (!cachedReads.TryGetValue(key, out var shared))
             {
-                cachedReads[key] = shared = read(CancellationToken.None);
+                shared = read(CancellationToken.None);
+                cachedReads[key] = shared;
             }
             return ((Task<T>)shared).WaitAsync(ct);
         }

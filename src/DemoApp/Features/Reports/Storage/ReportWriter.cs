@@ -30,18 +30,22 @@ internal sealed partial class ReportWriter(
     private ImmutableList<EndedRun> recent = [];
     private DateTimeOffset nextSave;
 
-    /// <summary>
-    /// The reports of the last runs that ended here, the newest first. One that waits for other replicas is still running.
-    /// </summary>
-    public IEnumerable<Report> Recent => recent.Select(run => run.State == SaveState.Waiting
-        ? replicas.Find(run.Share).Merge(run.Report with { Status = "running", EndedAt = null, Ended = null, EndReason = null })
-        : run.Report);
+    /// <summary>The reports of the last runs that ended in this replica, the newest first.</summary>
+    public IEnumerable<Report> Recent => recent.Select(ReportOf);
 
     public bool IsWaitingForReplicas => recent.Any(run => run.State == SaveState.Waiting);
 
     /// <summary>Builds the current run's report, with what the other replicas have shared so far.</summary>
-    public Report BuildCurrent(RunPage page) =>
-        replicas.IsSharing ? replicas.Find(builder.BuildShare(page, null)).Merge(builder.Build(page, null)) : builder.Build(page, null);
+    public Report BuildCurrent(RunPage page)
+    {
+        if (!replicas.IsSharing)
+        {
+            return builder.Build(page, end: null);
+        }
+
+        var shared = replicas.Find(builder.BuildShare(page, end: null));
+        return shared.Merge(builder.Build(page, end: null));
+    }
 
     public override Task StartAsync(CancellationToken cancellationToken)
     {
@@ -75,6 +79,18 @@ internal sealed partial class ReportWriter(
         }
     }
 
+    /// <summary>A run that waits for other replicas is shown as still running.</summary>
+    private Report ReportOf(EndedRun run)
+    {
+        if (run.State != SaveState.Waiting)
+        {
+            return run.Report;
+        }
+
+        var running = run.Report with { Status = "running", EndedAt = null, Ended = null, EndReason = null };
+        return replicas.Find(run.Share).Merge(running);
+    }
+
     private void OnEnded(RunPage page, RunEnd end)
     {
         if (TryBuild(page.Run.Id, () => BuildEnded(page, end)) is not { } run)
@@ -88,7 +104,8 @@ internal sealed partial class ReportWriter(
     private EndedRun BuildEnded(RunPage page, RunEnd end)
     {
         var run = new EndedRun(builder.Build(page, end), builder.BuildShare(page, end)) { OpenedAt = page.Run.OpenedAt };
-        return replicas.Find(run.Share) is { IsAlone: true } shared ? run.WithUnsaved(shared.Merge(run.Report)) : run;
+        var shared = replicas.Find(run.Share);
+        return shared.IsAlone ? run.WithUnsaved(shared.Merge(run.Report)) : run;
     }
 
     /// <returns>Null if it throws. The run is then given up, because the same data would fail again.</returns>
@@ -105,24 +122,23 @@ internal sealed partial class ReportWriter(
     private async Task SyncAsync(bool isStopping, CancellationToken ct)
     {
         // The current run is read first, so that a run which ends meanwhile is saved as ended last.
-        var page = runs.Current is { Run.Hurt: true } current ? current : null;
-        if (page is not null)
+        if (runs.Current is { Run.Hurt: true } page)
         {
-            await TryAsync($"report {page.Run.Id}", () => SaveCurrentAsync(page, ct));
+            await SaveWithBackoffAsync($"report {page.Run.Id}", () => SaveCurrentAsync(page, ct));
         }
         foreach (var run in recent.Reverse())
         {
-            await TryAsync($"report {run.Share.Id}", () => SaveEndedAsync(run, isStopping, ct));
+            await SaveWithBackoffAsync($"report {run.Share.Id}", () => SaveEndedAsync(run, isStopping, ct));
         }
         if (replicas.IsSharing)
         {
-            await TryAsync("this replica's share of the reports", () => replicas.PublishAsync(ListShares(), isStopping, ct));
+            await SaveWithBackoffAsync("this replica's share of the reports", () => replicas.PublishAsync(ListShares(), isStopping, ct));
         }
     }
 
     private RunShare[] ListShares()
     {
-        RunShare[] open = runs.Current is { Run.Hurt: true } page ? [builder.BuildShare(page, null)] : [];
+        RunShare[] open = runs.Current is { Run.Hurt: true } page ? [builder.BuildShare(page, end: null)] : [];
         var ended = recent.Select(run => run.Share).Where(share => Time.GetUtcNow() - share.EndedAt < ShareTime);
         return [.. ended.UnionBy(open, share => share.Id)];
     }
@@ -130,12 +146,19 @@ internal sealed partial class ReportWriter(
     /// <summary>Saves the run as interrupted, which is correct if the program stops before the next save.</summary>
     private async Task SaveCurrentAsync(RunPage page, CancellationToken ct)
     {
-        var (now, shared) = (Time.GetUtcNow(), replicas.Find(builder.BuildShare(page, null)));
+        var now = Time.GetUtcNow();
+        var shared = replicas.Find(builder.BuildShare(page, end: null));
         runs.Rename(page.Run.Id, shared.Id);
-        var isDue = now >= nextSave || nextSave - now > MaxSaveInterval;
-        if (isDue && replicas.KnowsPeers && shared is { IsAgreed: true, IsLeader: true, SavedByPeerAt: null })
+        var wasClockSetBack = nextSave - now > MaxSaveInterval;
+        if (now < nextSave && !wasClockSetBack)
         {
-            await SaveAsync(shared.Merge(builder.Build(page, new(page.Run, now, EndReason.Interrupted))), page.Run.OpenedAt, ct);
+            return;
+        }
+
+        if (replicas.KnowsPeers && shared is { IsAgreed: true, IsLeader: true, SavedByPeerAt: null })
+        {
+            var interrupted = builder.Build(page, new RunEnd(page.Run, now, EndReason.Interrupted));
+            await SaveAsync(shared.Merge(interrupted), page.Run.OpenedAt, ct);
             // A long run is saved less often, because its report is larger and its last seconds matter less.
             var pause = (now - page.Run.BeganAt) / 60;
             nextSave = now + (pause < MaxSaveInterval ? pause : MaxSaveInterval);
@@ -165,12 +188,13 @@ internal sealed partial class ReportWriter(
             // Viewers get the report even if the store fails.
             var unsaved = run.WithUnsaved(report);
             Replace(unsaved);
-            var finished = await SaveAsync(report, run.OpenedAt, ct);
-            Replace(finished is null ? unsaved.AsSaved(Time.GetUtcNow()) : unsaved.WithAdopted(finished, Time.GetUtcNow()));
+            var alreadyStored = await SaveAsync(report, run.OpenedAt, ct);
+            var now = Time.GetUtcNow();
+            Replace(alreadyStored is null ? unsaved.AsSaved(now) : unsaved.WithAdopted(alreadyStored, now));
         }
         else if (step == SaveStep.Complete)
         {
-            // Lessons would otherwise wait for this report for ever.
+            // The report cannot be built. The run is dropped, because lessons would otherwise wait for it for ever.
             ImmutableInterlocked.Update(ref recent, all => all.RemoveAll(other => other.Share.BeganAt == run.Share.BeganAt));
         }
     }
@@ -194,7 +218,7 @@ internal sealed partial class ReportWriter(
         ImmutableInterlocked.Update(ref recent, all => all.ConvertAll(run => run.Share.BeganAt == next.Share.BeganAt ? next : run));
 
     /// <summary>Every poll repeats the saving. After an error of the store, it is skipped until its backoff is over.</summary>
-    private async Task TryAsync(string what, Func<Task> save)
+    private async Task SaveWithBackoffAsync(string what, Func<Task> save)
     {
         if (retries.TryGetValue(what, out var last) && Time.GetElapsedTime(last.FailedAt) < last.Pause)
         {

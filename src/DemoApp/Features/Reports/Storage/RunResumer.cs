@@ -43,7 +43,8 @@ internal sealed class RunResumer(
     /// <summary>Returns the newest report, if it was recorded on the present clusters.</summary>
     private async Task<Report?> FindResumableAsync(CancellationToken ct)
     {
-        if (await ReadNewestAsync(ct) is not { } report || !report.IsAbout(tallies.All.Select(tally => tally.Site), target.Mode))
+        var report = await ReadNewestAsync(ct);
+        if (report is null || !report.IsAbout(tallies.All.Select(tally => tally.Site), target.Mode))
         {
             return null;
         }
@@ -59,8 +60,9 @@ internal sealed class RunResumer(
         }
 
         await watchers.FirstSync.WaitAsync(ct);
-        return RecordedClusters.AtEndOf(report).Current.Any(
-            recorded => recorded.Facts?.Rec?.CreatedAt < watchers.Find(recorded.Name)?.Rec?.CreatedAt);
+        return RecordedClusters.AtEndOf(report).Current.Any(HasNewerRec);
+
+        bool HasNewerRec(ClusterStart recorded) => recorded.Facts?.Rec?.CreatedAt < watchers.Find(recorded.Name)?.Rec?.CreatedAt;
     }
 
     private void Resume(Report report)
@@ -69,15 +71,27 @@ internal sealed class RunResumer(
         // A lesson stores the ending that it has started from, so its own report does not count.
         var hasEnding = report.Lesson is null && EventAnnotations.FindOutage(report, clusters, report.EndedAt ?? default).Ended;
         var stored = clusters.Diagnoses.Where(cluster => hasEnding || cluster.Value.OpenIncident is not null).ToDictionary();
-        var interrupted = report.Status == "stopped" ? Continue(report, stored) : null;
-        foreach (var (name, cluster) in stored.Where(cluster => interrupted is null && cluster.Value.OpenIncident is not null).ToArray())
+        var interrupted = report.Status == "stopped" ? RestoreRun(report, stored) : null;
+        if (interrupted is null)
         {
-            stored[name] = cluster with { Incident = cluster.Incident! with { BeganAt = Time.GetUtcNow(), ReadyBefore = null } };
+            RestartOpenIncidents(stored);
         }
 
         runs.Step(new RunInput.Restarted(interrupted), []);
         diagnosis.Stored = stored;
         observations.ObserveClusters();
+    }
+
+    /// <summary>Lets each open incident begin now, because the rest of its outage gets a run of its own.</summary>
+    private void RestartOpenIncidents(Dictionary<string, ClusterDiagnosis> clusters)
+    {
+        foreach (var (name, cluster) in clusters.ToArray())
+        {
+            if (cluster.OpenIncident is { } incident)
+            {
+                clusters[name] = cluster with { Incident = incident with { BeganAt = Time.GetUtcNow(), ReadyBefore = null } };
+            }
+        }
     }
 
     private async Task<Report?> ReadNewestAsync(CancellationToken ct)
@@ -103,11 +117,13 @@ internal sealed class RunResumer(
     }
 
     /// <returns>Null if the rest of the outage gets an incident and a run of its own.</returns>
-    private InterruptedRun? Continue(Report report, Dictionary<string, ClusterDiagnosis> clusters)
+    private InterruptedRun? RestoreRun(Report report, Dictionary<string, ClusterDiagnosis> clusters)
     {
         var stored = report.Seconds;
-        if (!(Time.GetUtcNow() - report.EndedAt < MaxPause) || stored.Step != 1
-            || !stored.Sites.Select(site => site.Site).SequenceEqual(tallies.All.Select(tally => tally.Site)))
+        var isRecent = Time.GetUtcNow() - report.EndedAt < MaxPause;
+        var hasEverySecond = stored.Step == 1;
+        var hasSameSiteOrder = stored.Sites.Select(site => site.Site).SequenceEqual(tallies.All.Select(tally => tally.Site));
+        if (!isRecent || !hasEverySecond || !hasSameSiteOrder)
         {
             return null;
         }
@@ -115,7 +131,7 @@ internal sealed class RunResumer(
         seconds.Restore(stored.At.Select((at, i) => new Second(at, [.. stored.Sites.Select(site => site.Row(i))])));
         var marks = report.Sites.Where(site => site.Times.BrokenAt is not null)
             .ToImmutableSortedDictionary(site => site.Site, site => site.Times);
-        var run = new Run(report.Id, report.BeganAt, report.Cause, report.By, 0, marks)
+        var run = new Run(report.Id, report.BeganAt, report.Cause, report.By, FirstEvent: 0, marks)
         {
             Hurt = true,
             CauseLabel = report.CauseLabel,

@@ -87,8 +87,12 @@ internal sealed class SharedRun
         bool IsSameRun(RunShare share) =>
             Distance(share) < SameBeginning || (Overlaps(share, own) && !earlierRuns.Any(run => Overlaps(share, run)));
 
-        bool Overlaps(RunShare share, RunShare run) =>
-            share.BeganAt < (run.EndedAt ?? DateTimeOffset.MaxValue) && run.BeganAt < (share.EndedAt ?? lastSeen);
+        bool Overlaps(RunShare share, RunShare run)
+        {
+            var shareEnd = share.EndedAt ?? lastSeen;
+            var runEnd = run.EndedAt ?? DateTimeOffset.MaxValue;
+            return share.BeganAt < runEnd && run.BeganAt < shareEnd;
+        }
 
         TimeSpan Distance(RunShare share) => (share.BeganAt - own.BeganAt).Duration();
     }
