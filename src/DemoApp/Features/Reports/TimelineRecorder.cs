@@ -49,7 +49,7 @@ internal sealed class TimelineRecorder(
         }
     }
 
-    /// <summary>A second that fails is a gap in the charts, and the run can still end.</summary>
+    /// <summary>If closing a second throws, the charts have a gap, and the run can still end.</summary>
     private void CloseSecond(CancellationToken ct) => Boundary.Run("closing a second", () => seconds.Close(Time.GetUtcNow(), runs.Add, ct));
 
     private void Record(Observation observation)
@@ -70,7 +70,8 @@ internal sealed class TimelineRecorder(
 
     private void RecordClusters(ClustersChanged changed)
     {
-        var (lastEvent, previous) = (log.Sequence, clusters);
+        var lastEvent = log.Sequence;
+        var previous = clusters;
         clusters = changed.Clusters;
         foreach (var cluster in clusters)
         {
@@ -112,7 +113,12 @@ internal sealed class TimelineRecorder(
     {
         // The change that ends a fault's operation may also begin its run, and the operation may have seen that change first.
         observations.ObserveClusters();
-        return runs.Current?.Run is { } run && run.Includes(operation, operations.Current) ? operation with { Report = run.Id } : operation;
+        if (runs.Current?.Run is { } run && run.Includes(operation, operations.Current))
+        {
+            return operation with { Report = run.Id };
+        }
+
+        return operation;
     }
 
     private void RecordResponse(AnswerTurn turn)
@@ -133,12 +139,18 @@ internal sealed class TimelineRecorder(
 
     private RunInput.Looked Observe(DateTimeOffset at, long lastEvent)
     {
-        // The replay of a story is the fallback for a talk, so its run includes the last act.
-        // A lesson does not count, because it waits for the end of the run.
-        var isBusy = operations.Current.Any(operation => operation
-            is { Status: OperationStatus.Running, Lesson: null } or { Status: OperationStatus.Playing, Story.Next: Act.Reset });
+        var isBusy = operations.Current.Any(KeepsRunOpen);
         return new(at, [.. clusters.Select(cluster => cluster.Diagnosis)], isBusy, seconds.IsShopFailing, lastEvent);
     }
+
+    private static bool KeepsRunOpen(OperationView operation) => operation.Status switch
+    {
+        // A lesson does not count, because it waits for the end of the run.
+        OperationStatus.Running => operation.Lesson is null,
+        // The replay of a story is the fallback for a talk, so its run includes the last act.
+        OperationStatus.Playing => operation.Story is { Next: Act.Reset },
+        _ => false,
+    };
 
     private static IEnumerable<ClusterStart> AsRunStart(ImmutableArray<ClusterView> views) =>
         views.OrderBy(view => view.Name, StringComparer.Ordinal).Select(ClusterValues.Record);

@@ -13,7 +13,12 @@ internal sealed class ReportLinkController(RunBook runs, OperationLog log, Opera
 {
     public async Task ReconcileAsync(OperationView view, ObservedState world, CancellationToken ct)
     {
-        if (runs.Current?.Run is { } run && view.Report != run.Id && registry.IsMine(view.Id) && run.Includes(view, world.AllOperations))
+        if (runs.Current?.Run is not { } run || view.Report == run.Id)
+        {
+            return;
+        }
+
+        if (registry.IsMine(view.Id) && run.Includes(view, world.AllOperations))
         {
             log.Note(view.Id, known => known with { Report = run.Id });
             await store.SaveAsync(view.Id);

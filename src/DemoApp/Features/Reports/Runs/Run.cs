@@ -46,9 +46,11 @@ internal sealed record Run(
     }
 
     /// <summary>Returns whether an operation that the run includes has caused its first symptom.</summary>
-    public bool IsCausedBy(OperationView operation) =>
-        operation.StartedAt <= BeganAt && operation.Kind is { Intent: Intent.Fail } or ScaleKind
-        && operation.Clusters.Any(cluster => cluster == Cluster);
+    public bool IsCausedBy(OperationView operation)
+    {
+        var canCauseSymptom = operation.Kind is { Intent: Intent.Fail } or ScaleKind;
+        return canCauseSymptom && operation.StartedAt <= BeganAt && operation.Clusters.Any(cluster => cluster == Cluster);
+    }
 
     public Run With(string site, Func<SiteMarks, SiteMarks> change) =>
         this with { Sites = Sites.SetItem(site, change(Sites.GetValueOrDefault(site) ?? new SiteMarks())) };
