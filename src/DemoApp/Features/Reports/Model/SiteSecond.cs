@@ -23,15 +23,17 @@ internal readonly record struct SiteSecond(
     };
 
     /// <summary>Leaves out a failed visit that began before the time, and each kind of error whose requests all did.</summary>
-    public SiteSecond WithoutErrorsBefore(DateTimeOffset time) => this with
+    public SiteSecond WithoutErrorsBefore(DateTimeOffset time)
     {
-        Requests = Requests with
+        var refused = LastErrors.RefusedAt < time ? 0 : Requests.Refused;
+        var silent = LastErrors.SilentAt < time ? 0 : Requests.Silent;
+        var isEarlierFailure = Visit.Status >= 500 && Visit.BeganAt < time;
+        return this with
         {
-            Refused = LastErrors.RefusedAt < time ? 0 : Requests.Refused,
-            Silent = LastErrors.SilentAt < time ? 0 : Requests.Silent,
-        },
-        Visit = Visit.Status >= 500 && Visit.BeganAt < time ? default : Visit,
-    };
+            Requests = Requests with { Refused = refused, Silent = silent },
+            Visit = isEarlierFailure ? default : Visit,
+        };
+    }
 }
 
 /// <summary>When the last requests began that got 500 and 504 in a second. A request can begin in an earlier second.</summary>
