@@ -18,7 +18,6 @@ internal sealed record FederateKind() : OperationKind<FederateRequest>(Id)
     public const string GroupTakesOver = $"The route group takes over, because {FailedReason}.";
 
     private const string FailedReason = "the federation has failed in this outage";
-    private const string UseGroup = "To fail over now, switch the shop to the route group.";
 
     public override string Description =>
         "puts all databases behind the service testdb-federated, and fails the shops in these clusters over to it.";
@@ -32,16 +31,17 @@ internal sealed record FederateKind() : OperationKind<FederateRequest>(Id)
     public override bool CanUndo => true;
 
     /// <summary>Returns the clusters whose shops the request reroutes.</summary>
+    /// <param name="advice">Follows the reason of a refusal.</param>
     /// <exception cref="OperationRefusedException">One of them has no address for the federated service.</exception>
-    public static ClusterSnapshot[] Shops(IReadOnlyList<string>? clusters, ObservedState world)
+    public static ClusterSnapshot[] Shops(IReadOnlyList<string>? clusters, ObservedState world, string advice = "")
     {
         var shops = (clusters ?? []).Distinct().Select(world.Cluster).ToArray();
         var routes = shops.Select(shop => world.Route(shop.Name));
         if (routes.FirstOrDefault(route => !route.Known.Contains(ClusterConfig.Federated)) is { } routeless)
         {
             throw OperationRefusedException.NotPossible(
-                $"The shop in {routeless.Site} has no address for {ClusterConfig.Federated}, because {WhyNot(routeless.Site, world)}. "
-                + UseGroup);
+                $"The shop in {routeless.Site} has no address for {ClusterConfig.Federated}, because {WhyNot(routeless.Site, world)}."
+                + advice);
         }
         return shops;
     }
@@ -123,11 +123,12 @@ internal sealed record FederateKind() : OperationKind<FederateRequest>(Id)
 
     public override OperationDraft Draft(FederateRequest request, ObservedState world)
     {
-        var shops = Shops(request.Clusters, world);
+        var advice = AdviseRouteGroup(request, world);
+        var shops = Shops(request.Clusters, world, advice);
         var unreachable = BreakGuard.AnyUnreachable(world.Clusters);
         if (unreachable is not null)
         {
-            unreachable = unreachable with { Detail = $"{unreachable.Detail} {UseGroup}" };
+            unreachable = unreachable with { Detail = unreachable.Detail + advice };
         }
         if (request.Marks is null && FederationProviders.Refusal(world) is { } refusal)
         {
@@ -169,6 +170,14 @@ internal sealed record FederateKind() : OperationKind<FederateRequest>(Id)
         }
 
         return $"{result} The shop in {Wording.List(shopsWithoutPeer)} has only its own database, until another one serves.";
+    }
+
+    /// <returns>A sentence with a leading space, or nothing if one of the shops has no route group.</returns>
+    private static string AdviseRouteGroup(FederateRequest request, ObservedState world)
+    {
+        var shops = (request.Clusters ?? []).Select(world.Cluster);
+        var haveGroup = shops.All(shop => world.Route(shop.Name).Known.Contains(TestdbRoute.Group));
+        return haveGroup ? " To fail over now, switch the shop to the route group." : "";
     }
 
     /// <summary>Returns the federation that has failed during the shop's current outage; null if none has, or a later one worked.</summary>
