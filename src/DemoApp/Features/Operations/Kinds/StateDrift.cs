@@ -25,6 +25,22 @@ internal static class StateDrift
             .Select(route => $"The shop in {route.Site} uses {route.Service}."),
     ];
 
+    /// <summary>Says what to do about the first obstacle. A reset cannot reach a lost API server, or end an upgrade.</summary>
+    public static string Advise(ObservedState world)
+    {
+        if (world.Clusters.FirstOrDefault(cluster => Of(cluster, world) is not null) is not { } first)
+        {
+            return "Reset first.";
+        }
+        if (!first.Connected)
+        {
+            return "Try again once it is back.";
+        }
+
+        var isHeldByOperator = world.Diagnose(first.Name) is { Phase: ClusterPhase.Degraded, Facts.IsDatabaseServing: true };
+        return isHeldByOperator && !world.Breaking.Contains(first.Name) ? "Try again once it is in state Running." : "Reset first.";
+    }
+
     private static IEnumerable<string> DescribeFaults(ClusterSnapshot cluster) =>
         from chaos in cluster.Chaos.Faults
         where chaos.IsInjected || chaos.IsOwn

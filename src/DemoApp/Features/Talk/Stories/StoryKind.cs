@@ -123,7 +123,7 @@ internal sealed record StoryKind() : OperationKind<StoryRequest>("story")
         }
         if (StateDrift.Obstacles(world) is [var obstacle, ..])
         {
-            return OperationRefusal.Conflict("Not at the start", $"The story needs a healthy start. {obstacle} Reset first.");
+            return OperationRefusal.Conflict("Not at the start", $"The story needs a healthy start. {obstacle} {StateDrift.Advise(world)}");
         }
         if (world.FindUnsettled() is { } why)
         {
