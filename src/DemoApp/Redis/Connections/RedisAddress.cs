@@ -72,6 +72,11 @@ internal sealed partial class RedisAddress
     public (string Host, int Port)? FindHostAndPort()
     {
         var match = HostAndPort().Match(Endpoint ?? "");
+        if (!match.Success)
+        {
+            return null;
+        }
+
         var portText = match.Groups["port"];
         var port = portText.Success ? int.Parse(portText.Value, CultureInfo.InvariantCulture) : ImpliedPort;
         if (port is <= 0 or > IPEndPoint.MaxPort)

@@ -13,6 +13,7 @@ public sealed class ServerAddressTests
     [InlineData("db.example:0", null)]
     [InlineData("db.example:65536", null)]
     [InlineData("not an address", null)]
+    [InlineData("redis://not an address", null)]
     public void Port_IsFound_IfItIsGivenOrImplied(string address, int? port) =>
         Assert.Equal(port, new RedisAddress(address).FindHostAndPort()?.Port);
 
