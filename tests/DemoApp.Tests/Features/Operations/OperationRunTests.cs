@@ -96,7 +96,7 @@ public sealed class OperationRunTests
     private static OperationStep WaitsFor(string other, string lane) =>
         new(lane, "wait", $"{lane} waits") { Check = (_, _) => StepProgress.Goes("waiting") with { BlockedBy = other } };
 
-    /// <returns>The last report of each step that began, and the outcome of a rollback.</returns>
+    /// <returns>The last report of each step that has one, and the outcome of a rollback.</returns>
     private static async Task<(string[] Reports, string? Restored)> RunAsync(params ImmutableArray<OperationStep> steps)
     {
         var (time, loggers) = (TimeProvider.System, NullLoggerFactory.Instance);
