@@ -53,10 +53,6 @@ internal static class Screens
     private static readonly PageKind Console = PageKind.Console, Narrow = PageKind.NarrowConsole;
     private static readonly PageKind Stage = PageKind.Stage, Visitor = PageKind.VisitorsConsole;
 
-    /// <summary>Leaves out a known defect: at 640x600, the guide cuts off a refusal that follows the warning about real clusters.</summary>
-    private static readonly PageKind RefusingConsole =
-        Console with { Windows = Console.Windows with { Full = [.. Console.Windows.Full.Except([new Window(640, 600)])] } };
-
     private static readonly string[] OnConsoleAndStage =
     [
         "start", "checklist", "talk-healthy", "talk-break", "talk-watch", "talk-fail-over", "talk-repair", "talk-takeaways",
@@ -88,7 +84,7 @@ internal static class Screens
         new(Narrow, "desk-watch", "tab-shop", page => page.Page.Locator("#tab-shop").ClickAsync()),
         new(Visitor, "start"), new(Visitor, "desk-watch"), new(Visitor, "desk-ending"), new(Visitor, "drill"),
         new(PageKind.Phone, "plain-redis-refused"), new(PageKind.Phone, "plain-redis-silent"),
-        new(RefusingConsole, "setup-problems", "tab-setup", page => OpenTabAsync(page, "Setup")),
+        new(Console, "setup-problems", "tab-setup", page => OpenTabAsync(page, "Setup")),
         .. from scene in (string[])["drill-idle", "drill-preparing", "drill-hints", "drill-debrief"]
            select new Screen(PageKind.Drill, scene),
         new(PageKind.TeamsDrill, "drill-hints"), new(PageKind.TeamsDrill, "drill-revealed", "own-finding", ClaimFirstFindingAsync),
