@@ -123,7 +123,8 @@ internal sealed record StoryKind() : OperationKind<StoryRequest>("story")
         }
         if (StateDrift.Obstacles(world) is [var obstacle, ..])
         {
-            return OperationRefusal.Conflict("Not at the start", $"The story needs a healthy start. {obstacle} {StateDrift.Advise(world)}");
+            return OperationRefusal.Conflict(
+                "Not at the start", $"The story needs a healthy start. {obstacle.Description} {obstacle.Advice}");
         }
         if (world.FindUnsettled() is { } why)
         {

@@ -32,7 +32,7 @@ internal static class StoryScript
     {
         if (StateDrift.Obstacles(world) is [var first, ..])
         {
-            return StoryContext.Wants(ResetKind.Request, first);
+            return StoryContext.Wants(ResetKind.Request, first.Description);
         }
         return world.FindUnsettled() is { } why ? StoryContext.Waits(why) : StoryContext.Seen("Every shop uses its local database.");
     }

@@ -94,7 +94,7 @@ public sealed class KindEdgeCaseTests
     [InlineData("fault=slow pending", "The fault testdb-slow still exists in a.")]
     [InlineData("fault=slow pending foreign=theirs", "")]
     public void Drift_NamesAFault_ThatIsActiveOrItsOwn(string row, string obstacles) =>
-        Assert.Equal(obstacles, string.Join(" ", StateDrift.Obstacles(Play(row)).ToArray()));
+        Assert.Equal(obstacles, string.Join(" ", StateDrift.Obstacles(Play(row)).Select(obstacle => obstacle.Description)));
 
     private static ObservedState Play(string row) => Situation.Play(row).World;
 
