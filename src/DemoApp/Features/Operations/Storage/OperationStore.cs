@@ -184,6 +184,9 @@ internal sealed partial class OperationStore(
             {
                 throw new ApiAnswerException("its record was created meanwhile, perhaps by another replica");
             }
+
+            // An earlier create may have arrived just now, with an older state.
+            await PatchAsync(id, OperationRecord.Of(view));
         }
 
         log.Note(id, known => known with { Kept = true });
