@@ -43,7 +43,9 @@ internal static class LessonVerdict
         // A failed visit of DemoApp's own counts as a second of downtime, even if the report has none.
         var minDowntime = Math.Min(view.OwnVisitsFailed, 1);
         var downtime = Math.Max(measured.Run.MaxDowntimeSeconds, minDowntime);
-        var problem = FindProblem(view.Cluster, apart, missing, downtime);
+        var wasReplicated = apart.Clusters.Any(other => other != view.Cluster && apart.Of(view.Cluster, other) >= apart.Own(view.Cluster));
+        var problem = FindProblem(wasReplicated, missing, downtime);
+        var cut = DescribeCut(view.Counts, wasReplicated, downtime);
         var writes = apart.Clusters.Select(name => (Name: name, Count: apart.Own(name) - atCut.Own(name))).ToArray();
         var visitsBefore = Number(atCut.Clusters.Sum(atCut.Own));
         var visitsDuring = Wording.List(writes.Select(shop => $"{Number(shop.Count)} in {shop.Name}"));
@@ -53,7 +55,7 @@ internal static class LessonVerdict
         return view with
         {
             Headline = problem ?? "The counts drifted apart, and met again.",
-            Text = $"{DescribeCut(view.Counts, downtime)} Visits before the cut: {visitsBefore}. During it: {visitsDuring}.{afterwards}",
+            Text = $"{cut} Visits before the cut: {visitsBefore}. During it: {visitsDuring}.{afterwards}",
             AsAnnounced = problem is null,
             Counts = EndCutAt(apart, view.Counts),
             Figures =
@@ -67,12 +69,15 @@ internal static class LessonVerdict
         };
     }
 
-    private static string DescribeCut(ImmutableArray<CountSample> samples, long downtime)
+    private static string DescribeCut(ImmutableArray<CountSample> samples, bool wasReplicated, long downtime)
     {
         var cutTimes = samples.Where(sample => sample.IsCut).Select(sample => sample.Seconds).DefaultIfEmpty().ToArray();
         var cutSeconds = (long)Math.Round(cutTimes[^1] - cutTimes[0]);
+        var cause = wasReplicated ? "The fault was injected" : "Replication was cut";
+        // With fewer than two samples of the fault, its duration is not known.
+        var duration = cutSeconds > 0 ? $" for {Duration(cutSeconds)}" : "";
         var effect = downtime == 0 ? "no shop had downtime" : $"a shop was down for {Duration(downtime)}";
-        return $"Replication was cut for {Duration(cutSeconds)}, and {effect}.";
+        return $"{cause}{duration}, and {effect}.";
     }
 
     /// <summary>
@@ -99,14 +104,13 @@ internal static class LessonVerdict
         _ => "visits lost or still missing",
     };
 
-    private static string? FindProblem(string cluster, VisitCounts apart, long missing, long downtime)
+    private static string? FindProblem(bool wasReplicated, long missing, long downtime)
     {
         if (missing > 0)
         {
             return $"The counts did not meet: {Number(missing)} missing.";
         }
 
-        var wasReplicated = apart.Clusters.Any(other => other != cluster && apart.Of(cluster, other) >= apart.Own(cluster));
         if (wasReplicated)
         {
             return "The counts did not drift apart: replication went on.";
