@@ -3,6 +3,7 @@ using DemoApp.Features.Live;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Platform.Edge;
+using DemoApp.Platform.Files;
 using ModelContextProtocol;
 using ModelContextProtocol.Protocol;
 using ModelContextProtocol.Server;
@@ -66,6 +67,10 @@ internal sealed partial class McpToolFilter(HiddenStory story, OperationRegistry
         catch (OperationRefusedException e)
         {
             return Error(registry.Qualify(e.Refusal).Detail);
+        }
+        catch (NewerFormatException e)
+        {
+            return Error(e.Message);
         }
         catch (Exception e) when (e is not (McpProtocolException or OperationCanceledException))
         {
