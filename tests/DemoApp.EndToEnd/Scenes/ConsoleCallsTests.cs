@@ -38,6 +38,26 @@ public sealed class ConsoleCallsTests(SceneFixture scenes)
         }
     }
 
+    [Fact]
+    public async Task Invitation_AfterARestart_IsReadAgain_AndItsAdviceIsShown()
+    {
+        await using var console = await scenes.OpenAsync("console/empty-room-start");
+        await console.Page.EvaluateAsync("""
+            () => {
+              const { fetch } = window, body = { startWith: ["--room"], advice: "Change the network first." };
+              const response = { ok: true, status: 200, json: async () => body, text: async () => JSON.stringify(body) };
+              window.fetch = async (url, options) => (url.includes("/stage/invitation") ? response : fetch(url, options));
+            }
+            """);
+
+        await console.ShowAsync("start");
+        await console.AdvanceAsync(seconds: 1);
+
+        Assert.EndsWith(
+            "Phones cannot join yet. Change the network first. Then restart with --room.",
+            await console.Page.Locator(".start-hint").InnerTextAsync(), StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("console/start", ".guide-button")]
     [InlineData("console/start", ".stop-button")]

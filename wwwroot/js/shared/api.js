@@ -25,9 +25,11 @@ export function whoAmI() {
   return getJson("/api/v1/me");
 }
 
+/** @typedef {{ startWith: string[], advice?: string | null }} Invitation The OpenAPI document does not describe its endpoint. */
+
 /**
  * Returns the shop's address and the settings that phones still need, or null. `toForm` asks for the form for findings.
- * @returns {Promise<{ startWith: string[] } | null>} The OpenAPI document does not describe this endpoint.
+ * @returns {Promise<Invitation | null>}
  */
 export function getInvitation(toForm = false) {
   return getJson(`/stage/invitation${toForm ? "?form" : ""}`);

@@ -103,7 +103,7 @@ export function createGuideControls(hosts, { onChoice }) {
     /** @param {GuideEntry} entry */
     reopen: ({ id }) => send(id === "ending" ? closeLesson() : showLessonResult(id)),
     /** @returns {import("../talk/script.js").Speaker} */
-    speaker: () => ({ notes, hasPhones: invitation.missingSettings()?.length === 0 }),
+    speaker: () => ({ notes, hasPhones: invitation.current()?.startWith.length === 0 }),
     /** @param {Feed} feed @param {Room} room @param {GuideModel} model */
     show(feed, room, model) {
       const { guide } = feed.outage;
@@ -115,7 +115,7 @@ export function createGuideControls(hosts, { onChoice }) {
       if (model.script !== null) talk.show(model.script, room);
       next.show(feed, guide, model);
       commands.show(feed, guide, model);
-      foot.show(feed, guide, model, { story: room.story, missingSettings: invitation.missingSettings() });
+      foot.show(feed, guide, model, { story: room.story, invitation: invitation.current() });
       dialog.show(feed);
       if (hasNewLines) revealAct(hosts.guide);
     },

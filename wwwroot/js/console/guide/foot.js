@@ -36,9 +36,9 @@ export function createFoot({ onAction, onCommand, onChoice, explanations }) {
      * @param {Feed} feed
      * @param {Guide} guide
      * @param {import("./model.js").GuideModel} model
-     * @param {{ story: Story | null, missingSettings: string[] | null }} state
+     * @param {{ story: Story | null, invitation: import("../../shared/api.js").Invitation | null }} state
      */
-    show(feed, { offersStory }, model, { story, missingSettings }) {
+    show(feed, { offersStory }, model, { story, invitation }) {
       const { mode, panel, isStrip, filled, startOver: reset, pause: toggle } = model;
       const hasList = !isStrip && (panel === null || panel === "more");
       toMore.hidden = !isStrip;
@@ -57,7 +57,7 @@ export function createFoot({ onAction, onCommand, onChoice, explanations }) {
 
       start.panel.hidden = panel !== "rehearsal" && panel !== "checklist";
       start.notes.hidden = start.buttons.hidden = !offersStory || panel === "other";
-      if (offersStory) start.show(feed, { filled, isStrip, missingSettings });
+      if (offersStory) start.show(feed, { filled, isStrip, invitation });
       else start.clear();
       other.setOpen(panel === "other");
       other.show(feed);

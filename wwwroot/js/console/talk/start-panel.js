@@ -11,6 +11,7 @@ import { latestOf } from "../operations/results.js";
 import { createVerdict } from "./story-verdict.js";
 
 /** @import { Feed, OperationRequest, Plan } from "../../../../tests/checks/types/api.js" */
+/** @import { Invitation } from "../../shared/api.js" */
 
 const ACTS = 6;
 /** @type {Record<string, string>} */
@@ -69,25 +70,26 @@ export function createStartPanel() {
     panel,
     /** Drops the last refusal, which would show for a moment when the buttons return. */
     clear: () => planner.reasons.replaceChildren(),
-    /** @param {Feed} next @param {{ filled: string | null, isStrip: boolean, missingSettings: string[] | null }} state */
-    show(next, { filled, isStrip, missingSettings }) {
+    /** @param {Feed} next @param {{ filled: string | null, isStrip: boolean, invitation: Invitation | null }} state */
+    show(next, { filled, isStrip, invitation }) {
       feed = next;
       setFilled(talk, filled === "talk");
       setFilled(rehearse, filled === "rehearse");
       play.hidden = isStrip;
-      setSentence(phones, missingSettings && phonesHint(missingSettings));
+      setSentence(phones, invitation && phonesHint(invitation));
       // Without phones, the room sees the shop only if the stage shows it.
-      stage.href = rooted(missingSettings?.length ? "/stage?shop" : "/stage");
+      stage.href = rooted(invitation?.startWith.length ? "/stage?shop" : "/stage");
       cluster.show(feed.clusters.map(({ name }) => name), cluster.value());
       planner.observe(feed);
     },
   };
 }
 
-/** @param {string[]} missingSettings */
-function phonesHint(missingSettings) {
-  if (missingSettings.length === 0) return "It shows the QR code for the phones.";
-  return `For phones to join, restart with ${missingSettings.join(" ")}.`;
+/** @param {Invitation} invitation */
+function phonesHint({ startWith, advice }) {
+  if (startWith.length === 0) return "It shows the QR code for the phones.";
+  if (advice) return `Phones cannot join yet. ${advice} Then restart with ${startWith.join(" ")}.`;
+  return `For phones to join, restart with ${startWith.join(" ")}.`;
 }
 
 /** @param {string} label @param {() => unknown} onclick @returns {HTMLButtonElement} */
