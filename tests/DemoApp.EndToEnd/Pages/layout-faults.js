@@ -13,7 +13,8 @@ async ({ mayScroll, opensFolds }) => {
   const SLACK = 1.5;
   const WINDOW = { left: 0, top: mayScroll ? -Infinity : 0, right: innerWidth, bottom: mayScroll ? Infinity : innerHeight };
 
-  const root = document.querySelector("dialog[open]") ?? document.body;
+  // A dialog and the stage's answer cover the page on purpose.
+  const root = document.querySelector("dialog[open], .stage-answer:not([hidden])") ?? document.body;
   const isShown = (element) => element.checkVisibility({ visibilityProperty: true }) && !element.closest(".visually-hidden, .skip");
   const intersect = (a, b) => ({
     left: Math.max(a.left, b.left), top: Math.max(a.top, b.top), right: Math.min(a.right, b.right), bottom: Math.min(a.bottom, b.bottom),

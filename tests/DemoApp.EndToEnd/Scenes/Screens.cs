@@ -88,6 +88,7 @@ internal static class Screens
         .. from scene in (string[])["drill-idle", "drill-preparing", "drill-hints", "drill-debrief"]
            select new Screen(PageKind.Drill, scene),
         new(PageKind.TeamsDrill, "drill-hints"), new(PageKind.TeamsDrill, "drill-revealed", "own-finding", ClaimFirstFindingAsync),
+        new(Stage, "drill-revealed", "answer", RevealAnswerAsync),
         new(PageKind.SampleReplay, "start"), new(PageKind.SampleReplay, "start", "watch", page => SeekAsync(page, seconds: 44)),
         new(PageKind.Replay, "desk-run", "end", page => page.Page.Keyboard.PressAsync("End")),
     ];
@@ -109,6 +110,18 @@ internal static class Screens
           rememberFinding({ by: team, at });
         }
         """);
+
+    /// <summary>A scene has no response to a command. The reveal returns the round, so the recorded round takes its place.</summary>
+    private static async Task RevealAnswerAsync(ScenePage page)
+    {
+        await page.Page.EvaluateAsync("""
+            () => {
+              const { fetch } = window;
+              window.fetch = (url, options) => (url.endsWith("/reveal") ? fetch("/api/v1/findings") : fetch(url, options));
+            }
+            """);
+        await page.Page.Keyboard.PressAsync("a");
+    }
 
     private static Task SeekAsync(ScenePage page, int seconds) => page.Page.GetByRole(AriaRole.Slider).EvaluateAsync(
         "(slider, seconds) => { slider.value = seconds; slider.dispatchEvent(new Event('input')); }", seconds);

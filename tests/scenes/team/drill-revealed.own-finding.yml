@@ -7,7 +7,7 @@
       - /url: /sites/demo-clusterb
     - link "Console":
       - /url: /admin
-  - timer "Time": 0:11
+  - timer "Time": 0:00
 - main:
   - status:
     - heading "Owls right" [level=2]
@@ -65,7 +65,7 @@
 #   demo-clustera
 #   Shop
 #   504 Timeout
-#   for 12 s
+#   for 2 s
 #   Service
 #   testdb
 #   Database
