@@ -19,6 +19,8 @@ public sealed class ChaosByKubectlTests(SharedLab shared) : SharedLabTests(share
         await Until.TrueAsync("silence", () => redis.Last == "hung", () => redis.Last);
         Assert.Equal(200, await Lab.StatusAsync("/sites/demo-clusterb"));
         Assert.Equal("silent", $"{Assert.Single((await Lab.ClusterAsync())["faults"]!.AsArray())!["kind"]}");
+        // A request of the shop can time out before a probe of the database has.
+        await Until.SeenAsync("the failed probe", Lab.ClusterAsync, cluster => $"{cluster["database"]!["status"]}" == "Silent");
         var repair = await Lab.AskAsync(Requests.Repair);
         Assert.Equal((HttpStatusCode.Conflict, "Network fault"), (repair.Status, $"{repair.Body["title"]}"));
         await DeleteAsync(Lab, "testdb-silent");
