@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
@@ -57,7 +58,7 @@ public sealed class OperationRunTests
             Undoable("a", "first"), new OperationStep("a", "fails", "fails") { Act = (_, _) => throw new InvalidOperationException("refused") },
             Undoable("a", "never began"), Undoable("b", "other lane"));
 
-        Assert.Equal("other lane. first", restored);
+        Assert.Equal("other lane. first", restored.Summary);
 
         static OperationStep Undoable(string lane, string name) =>
             Succeeds(lane, name) with { Rollback = (_, _) => Task.FromResult<string?>(name) };
@@ -90,6 +91,53 @@ public sealed class OperationRunTests
         Assert.Equal(report, Assert.Single(reports));
     }
 
+    /// <param name="checks">Each check takes one second, and is suspect (?), waits (.) or sees the end (!).</param>
+    [Theory]
+    [InlineData("???!", "wait: succeeded, seen")]
+    [InlineData("???.???!", "wait: succeeded, seen")]
+    [InlineData("????!", "wait: failed, reverted")]
+    public async Task Step_FailsOnlyIfItIsSuspectForThreeSecondsInARow(string checks, string report)
+    {
+        var (clock, remaining) = (new TestClock(), new Queue<char>(checks));
+
+        var (reports, _) = await RunAsync(clock, new OperationStep("a", "wait", "wait") { Check = (_, _) => Check() });
+
+        Assert.Equal(report, Assert.Single(reports));
+
+        StepProgress Check()
+        {
+            clock.Advance(TimeSpan.FromSeconds(1));
+            return remaining.Dequeue() switch
+            {
+                '?' => StepProgress.Waits("reverted") with { IsSuspect = true },
+                '.' => StepProgress.Waits(),
+                _ => StepProgress.Seen,
+            };
+        }
+    }
+
+    [Theory]
+    [InlineData(29, "second is forbidden")]
+    [InlineData(30, "a did not respond")]
+    public async Task Rollback_NamesItsFirstError_AndGoesOn(int seconds, string error)
+    {
+        var clock = new TestClock();
+        var restores = Succeeds("a", "restores") with { Rollback = (_, _) => Task.FromResult<string?>("restored") };
+
+        var (_, rollback) = await RunAsync(clock, restores, Fails("first"), Fails("second"));
+
+        Assert.Equal(new("restored", error), rollback);
+
+        OperationStep Fails(string name) => Succeeds("a", name) with
+        {
+            Rollback = (_, _) =>
+            {
+                clock.Advance(TimeSpan.FromSeconds(seconds));
+                throw new ApiAnswerException($"{name} is forbidden.");
+            },
+        };
+    }
+
     private static OperationStep Succeeds(string lane, string name) =>
         new(lane, name, name) { Act = (_, _) => Task.FromResult(StepProgress.Done("done")) };
 
@@ -97,28 +145,34 @@ public sealed class OperationRunTests
         new(lane, "wait", $"{lane} waits") { Check = (_, _) => StepProgress.Goes("waiting") with { BlockedBy = other } };
 
     /// <returns>The last report of each step that has one, and the outcome of a rollback.</returns>
-    private static async Task<(string[] Reports, string? Restored)> RunAsync(params ImmutableArray<OperationStep> steps)
+    private static Task<(string[] Reports, Rollback Restored)> RunAsync(params ImmutableArray<OperationStep> steps) =>
+        RunAsync(TimeProvider.System, steps);
+
+    private static async Task<(string[] Reports, Rollback Restored)> RunAsync(
+        TimeProvider clock, params ImmutableArray<OperationStep> steps)
     {
         var (time, loggers) = (TimeProvider.System, NullLoggerFactory.Instance);
-        var options = new TestdbOptions { Sites = [new("a", "127.0.0.1:1", null, null)] };
+        string[] lanes = [.. steps.Select(step => step.Lane).Distinct()];
+        var options = new TestdbOptions { Sites = [.. lanes.Select(lane => new SiteConfig(lane, "127.0.0.1:1", null, null))] };
         var monitor = new TestdbMonitor(options, time, NullLogger<TestdbMonitor>.Instance);
 
-        // None of these services is started, so they connect to nothing.
+        // Only the diagnosis is started, so these services connect to nothing.
         var kubeconfig = Path.GetTempFileName();
         await File.WriteAllTextAsync(kubeconfig, Kubeconfig, TestContext.Current.CancellationToken);
         using var apis = new ClusterApis(
-            [.. steps.Select(step => new ClusterConfig(step.Lane, kubeconfig, null, "redis", "rec", "testdb")).Distinct()], time);
+            [.. lanes.Select(lane => new ClusterConfig(lane, kubeconfig, null, "redis", "rec", "testdb"))], time);
         using var clusters = new ClusterWatchers(apis, time, NullLogger<ClusterWatcher>.Instance);
         File.Delete(kubeconfig);
         using var sites = new TestdbSites(options, monitor, time, loggers);
         using var replication = new ReplicationWatch(sites, monitor, null!, options, time, loggers);
+        var diagnosis = new DiagnosisService(clusters, monitor, sites, _ => null, time);
+        await diagnosis.StartAsync(TestContext.Current.CancellationToken);
         var states = new ObservedStates(
-            clusters, apis, monitor, sites, replication, new(clusters, monitor, sites, _ => null, time), new(), options, time,
-            services: null!, new(TargetKind.Lab, []), new());
+            clusters, apis, monitor, sites, replication, diagnosis, new(), options, time, services: null!, new(TargetKind.Lab, []), new());
         var reports = new ConcurrentDictionary<int, string>();
         var run = new OperationRun(
             steps, [.. steps.Select(step => step.Pending)], again: false, states,
-            (index, status, progress) => reports[index] = $"{steps[index].Name}: {status.Name()}, {progress.Detail}", time);
+            (index, status, progress) => reports[index] = $"{steps[index].Name}: {status.Name()}, {progress.Detail}", clock);
 
         var running = run.RunAsync(TestContext.Current.CancellationToken);
         await Until.TrueAsync(
@@ -131,6 +185,6 @@ public sealed class OperationRunTests
             },
             () => reports.Values);
         Assert.Equal(reports.Values.Count(report => report.Contains(": failed", StringComparison.Ordinal)), (await running).Length);
-        return ([.. reports.OrderBy(report => report.Key).Select(report => report.Value)], (await run.RollBackAsync()).Summary);
+        return ([.. reports.OrderBy(report => report.Key).Select(report => report.Value)], await run.RollBackAsync());
     }
 }

@@ -1,8 +1,10 @@
+using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Talk.Stories;
 using DemoApp.Platform.Targets;
 using DemoApp.Tests.Features.Operations.FailureMatrix;
+using DemoApp.Tests.ResultTables;
 using Xunit;
 
 namespace DemoApp.Tests.Features.Operations;
@@ -75,5 +77,17 @@ public sealed class UnattendedTests
 
         Assert.Contains("does not start a failure", lab.Replica.Log.Find(id)!.Result, StringComparison.Ordinal);
         Assert.True(lab.Replica.State.Serves(Scenario.A));
+    }
+
+    [Theory]
+    [InlineData("ok", true)]
+    [InlineData("recovering", false)]
+    public async Task Write_AfterAnInterruption_FailsUnlessItsFailureHasBegun(string row, bool fails)
+    {
+        var step = new OperationStep("a", "patch", "patch", "kubectl patch") { Act = (_, _) => throw new InvalidOperationException() };
+
+        var progress = await Unattended.WithoutWrite(step).Act!(new(Situation.Play(row).World, Commands: null!, Services: null!), Ct);
+
+        Assert.Equal((true, fails), (progress.Over, progress.HasFailed));
     }
 }

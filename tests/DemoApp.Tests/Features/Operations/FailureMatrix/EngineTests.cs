@@ -3,6 +3,8 @@ using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Operations.Storage;
+using DemoApp.Kubernetes;
 using k8s;
 using k8s.Models;
 using Xunit;
@@ -242,6 +244,59 @@ public sealed class EngineTests : IAsyncLifetime
         await lab.RunAsync(new RouteRequest("group", A));
 
         Assert.Equal(2, creates);
+    }
+
+    [Fact]
+    public async Task Repair_WhoseOtherDatabasesCannotBeRecovered_SucceedsWithAWarning()
+    {
+        await lab.RunAsync(new BreakRequest([A]));
+        await lab.UntilAsync("the outage", () => !lab.Replica.State.Serves(A));
+        var isResynced = false;
+        lab.Replica.Intercept = (cluster, request, body, send) =>
+        {
+            var command = ApiCall.From(cluster, request, body, Phase.Running).Purpose;
+            var isRefused = isResynced && command.StartsWith("rladmin", StringComparison.Ordinal);
+            isResynced |= command == "rladmin recover db testdb only_configuration";
+            return isRefused ? Respond(HttpStatusCode.Forbidden) : send();
+        };
+
+        var repair = await lab.RunAsync(new RepairRequest(A));
+
+        var warning = $"resynced from {B}. Warning: other databases were not recovered: ";
+        Assert.Contains(repair.Steps, step => step.Detail?.StartsWith(warning, StringComparison.Ordinal) == true);
+    }
+
+    [Fact]
+    public async Task Fault_WhoseObjectSomebodyHasJustCreated_SaysSo_AndSucceeds()
+    {
+        lab.Replica.Intercept = async (_, _, body, send) =>
+        {
+            if (body.Contains("\"NetworkChaos\"", StringComparison.Ordinal))
+            {
+                (await send()).Dispose();
+            }
+            return await send();
+        };
+
+        var fault = await lab.RunAsync(new FaultRequest([A], "slow"));
+
+        Assert.Equal("already exists", fault.Steps[0].Detail);
+    }
+
+    [Fact]
+    public async Task Limit_ThatAnotherReplicaHasClosed_IsClosedForTheOwnerOfItsOperation()
+    {
+        var node = Assert.Single((await lab.Home.CoreV1.ListNodeAsync(cancellationToken: Ct)).Items);
+        var cordon = new V1Patch(new { spec = new { unschedulable = true } }, V1Patch.PatchType.MergePatch);
+        await lab.Home.CoreV1.PatchNodeAsync(cordon, node.Name(), cancellationToken: Ct);
+        var request = new BreakRequest([A], TimeLimit: "3600", Then: "repair");
+        var view = await lab.WaitAsync(lab.Replica.Engine.StartAsync(request, Presenter, null, Ct));
+
+        var closed = OperationRecord.Of(view.TimeLimit! with { Status = TimeLimitStatus.NotNeeded });
+        await lab.Replica.Get<ClusterRecords>().PatchAsync(OperationRecord.NameOf(view.Id), closed, Ct);
+
+        var seen = await Until.SeenAsync("the closed limit", () => lab.Replica.Log.Find(view.Id)!, known => !known.TimeLimit!.IsOpen);
+        Assert.True(seen.IsRunning);
     }
 
     private static Task<HttpResponseMessage> Respond(HttpStatusCode status) =>

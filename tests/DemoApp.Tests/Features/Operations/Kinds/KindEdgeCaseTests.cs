@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Features.Operations.Kinds.Federations;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Tests.ResultTables;
@@ -95,6 +96,105 @@ public sealed class KindEdgeCaseTests
     [InlineData("fault=slow pending foreign=theirs", "")]
     public void Drift_NamesAFault_ThatIsActiveOrItsOwn(string row, string obstacles) =>
         Assert.Equal(obstacles, string.Join(" ", StateDrift.Obstacles(Play(row)).Select(obstacle => obstacle.Description)));
+
+    [Fact]
+    public void Route_OfSomeShops_IsUndoneOnlyIfTheyAreAll()
+    {
+        var view = Begin(new RouteRequest("group"));
+        var origin = new OperationOrigin(new RouteRequest("group"), Empty, Empty);
+
+        Assert.Equal(new RouteRequest("testdb"), view.Kind.Undo(view, origin, Play("ok")));
+        Assert.Throws<OperationRefusedException>(() => view.Kind.Undo(view, origin, Play("clusters=3")));
+    }
+
+    [Theory]
+    [InlineData("ok", false, "waiting for Chaos Mesh")]
+    [InlineData("fault=slow pending", false, "waiting for Chaos Mesh")]
+    [InlineData("fault=slow", true, "seen")]
+    public void Fault_WaitsUntilItIsInjected(string row, bool isOver, string detail)
+    {
+        var progress = new FaultRequest(["a"], "slow").Draft(Play("ok")).Steps[1].Check!(Play(row), false);
+
+        Assert.Equal((isOver, detail), (progress.Over, progress.Detail));
+    }
+
+    [Fact]
+    public void Fault_ThatEndedBeforeItWasSeen_IsNotWaitedFor()
+    {
+        var world = Play("fault=slow pending");
+        var chaos = world.Clusters[0].Chaos;
+        var ended = world.Clusters[0] with { Chaos = chaos with { Faults = [chaos.Faults[0] with { HasEnded = true }] } };
+
+        var progress = new FaultRequest(["a"], "slow").Draft(Play("ok")).Steps[1].Check!(world with { Clusters = [ended] }, false);
+
+        Assert.Equal(StepProgress.Skipped("it has already ended"), progress);
+    }
+
+    [Fact]
+    public async Task Fault_WhoseNameBelongsToSomebodyElse_IsNotRolledBack()
+    {
+        var step = new FaultRequest(["a"], "slow").Draft(Play("ok")).Steps[0];
+        var context = new StepContext(Play("fault=slow foreign=testdb-slow"), Commands: null!, Services: null!);
+
+        Assert.Null(await step.Rollback!(context, TestContext.Current.CancellationToken));
+    }
+
+    [Theory]
+    [InlineData("no-rec", "0 of 5 ready")]
+    [InlineData("nodes=5 pods=4", "4 of 5 ready")]
+    [InlineData("nodes=5 invalid-spec", "the operator rejects 5 nodes")]
+    public void Scale_WaitingForItsNodes_SaysWhatItSees(string row, string detail) =>
+        Assert.Equal(detail, new ScaleRequest("a", 5).Draft(Play("ok")).Steps[1].Check!(Play(row), true).Detail);
+
+    [Theory]
+    [InlineData("real nodes=5")]
+    [InlineData("real no-rec")]
+    public void Scale_ToMoreNodes_IsNotUndoneWhereNodesCannotBeRemoved(string row)
+    {
+        var refused = Assert.Throws<OperationRefusedException>(() => Undo(new ScaleRequest("a", 5), Empty.Add("nodes", "3"), row));
+
+        Assert.EndsWith("does not support removing nodes.", refused.Refusal.Detail, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(1, false)]
+    [InlineData(600, true)]
+    public void Reset_LeavesAnUnreadyPod_OnlyOnceItIsOverdue(int seconds, bool isLeft)
+    {
+        var world = Play("ready=2");
+        var cluster = world.Clusters[0];
+        var pods = cluster.Pods.SetItem(2, cluster.Pods[2] with { UnreadySince = world.Now.AddSeconds(-seconds) });
+        var step = new ResetRequest().Draft(world).Steps.Single(found => found is { Lane: "a", Id: "pods-ready" });
+
+        var progress = step.Check!(world with { Clusters = world.Clusters.SetItem(0, cluster with { Pods = pods }) }, false);
+
+        Assert.Equal(isLeft, progress.Over);
+    }
+
+    [Theory]
+    [InlineData("state=Error", true)]
+    [InlineData("state=Error pods=0 refused", false)]
+    public void Reset_OfARecInError_LeavesItUnlessItsNodesAreLost(string row, bool isLeft)
+    {
+        var step = new ResetRequest().Draft(Play("ok")).Steps.Single(found => found is { Lane: "a", Id: "rec-Running" });
+
+        Assert.Equal(isLeft, step.Check!(Play(row), false).Over);
+    }
+
+    [Theory]
+    [InlineData(false, "Idle")]
+    [InlineData(true, "Conditional")]
+    public void Removal_ThatFoundNothing_StillRuns_IfAnOperationMayCreateSomething(bool isRacing, string role)
+    {
+        var world = Play("ok");
+        var (cluster, provider) = (world.Cluster("a"), FederationProviders.Of(world)!);
+        StepProgress?[] dryRun = [.. FederationRemoval.Steps(provider, cluster).Select(_ => StepProgress.Skipped("not there"))];
+        world = world with { Inventory = Inventory.Empty with { Federation = Inventory.Empty.Federation.Add("a", [.. dryRun]) } };
+
+        var step = FederationRemoval.NeededSteps(provider, cluster, world, isRacing).First(found => found.Act is not null);
+
+        Assert.Equal((role, isRacing ? null : "not there"), ($"{step.Role}", step.Check?.Invoke(world, false).Detail));
+    }
 
     private static ObservedState Play(string row) => Situation.Play(row).World;
 
