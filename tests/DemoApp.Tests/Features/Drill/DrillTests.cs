@@ -121,6 +121,22 @@ public sealed class DrillTests : IDisposable
             DrillText.Changes(drill, later, "", now));
     }
 
+    [Theory]
+    [InlineData("abcd-efgh")]
+    [InlineData(null)]
+    public void Page_ShowsAPasscode_OnlyIfOneWasGenerated(string? passcode)
+    {
+        var banner = new StartBanner("http://localhost", new Target(TargetKind.Lab, [new("0") { Name = "a" }])) { Passcode = passcode };
+
+        var page = DrillText.Page(new(DrillStatus.Running, true, []), banner, folder.FullName);
+
+        Assert.Equal(passcode is not null, page.Contains($"Passcode    {passcode}", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void Loss_ThatCouldNotBeRead_IsNotCountedAsNone() =>
+        Assert.Equal((null, 2), (Create().WithLoss(null).LostWrites, Create().WithLoss(new([], 2, 0)).LostWrites));
+
     private static DrillRecord Create()
     {
         var setup = new Setup("a", "a", "name", false, []);

@@ -1,5 +1,6 @@
 using DemoApp.Features.Drill;
 using DemoApp.Kubernetes;
+using DemoApp.Kubernetes.Chaos;
 using DemoApp.Tests.Features.Diagnosis;
 using DemoApp.Tests.Features.Operations;
 using Xunit;
@@ -36,6 +37,7 @@ public sealed class RemedyTests
     [InlineData(6)]
     [InlineData(7)]
     [InlineData(8)]
+    [InlineData(1)]
     public void Cause_WhileTheDatabaseRejectsWrites_Remains(int incident) =>
         Assert.NotNull(Incidents.Find(incident).FindCause(Healthy() with { AcceptsWrites = false }));
 
@@ -56,6 +58,21 @@ public sealed class RemedyTests
         Assert.NotNull(Incidents.Find(5).FindCause(Healthy() with { Cluster = missing }));
         Assert.NotNull(Incidents.Find(5).FindCause(Healthy() with { Cluster = local }));
     }
+
+    [Theory]
+    [InlineData(false, true)]
+    [InlineData(true, false)]
+    public void Cause_OfAPausedExperiment_RemainsUntilItIsDeleted(bool isDeleted, bool remains)
+    {
+        var experiment = new NetworkChaos(BrokenA.Name, "partition", IsInjected: false) { IsDeleted = isDeleted };
+        var cluster = Worlds.Seen("a") with { Chaos = new(true, true, true, [experiment]) };
+
+        Assert.Equal(remains, Incidents.Find(3).FindCause(Healthy() with { Cluster = cluster }) is not null);
+    }
+
+    [Fact]
+    public void Cause_WhileTheNodeIsCordoned_Remains() =>
+        Assert.NotNull(Incidents.Find(7).FindCause(Healthy() with { Objects = new() { IsCordoned = true } }));
 
     private static Evidence Healthy()
     {

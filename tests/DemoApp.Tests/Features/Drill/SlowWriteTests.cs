@@ -1,8 +1,10 @@
 using DemoApp.Features.Drill;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Redis;
 using DemoApp.Tests.Features.Shop;
 using DemoApp.Tests.Running;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging.Abstractions;
 using StackExchange.Redis;
 using Xunit;
 
@@ -77,6 +79,25 @@ public sealed class SlowWriteTests : IAsyncLifetime
             await program.Get<DrillJudge>().SolveAsync(Drill, seen.At, check, seen, Ct);
             return Drill.Status;
         }
+    }
+
+    [Fact]
+    public async Task Filler_ThatIsRejected_FailsUnlessTheDatabaseIsAlreadyFull()
+    {
+        using var redis = new RedisServer();
+        await using var admin = await redis.ConnectAsync();
+        await using var shop = await StartShopAsync(redis);
+        await admin.GetServers()[0].ConfigSetAsync("maxmemory", "1");
+        var states = program.Get<ObservedStates>();
+        await Until.TrueAsync("the full database", () => states.Current.IsOutOfMemory(Drill.Setup.Cluster));
+        var inOtherCluster = new DrillStore(folder: null, NullLogger.Instance);
+        inOtherCluster.Begin(Drill with { Setup = Drill.Setup with { Cluster = Drill.Setup.Other } });
+
+        var whereFull = await Record.ExceptionAsync(() => Create<DrillRunner>(CreateSteps(shop)).FillAsync(100, Ct));
+        var elsewhere = await Record.ExceptionAsync(() => Create<DrillRunner>(inOtherCluster, CreateSteps(shop)).FillAsync(100, Ct));
+
+        Assert.Null(whereFull);
+        Assert.StartsWith($"the database in {Drill.Setup.Other} rejected a write: OOM", elsewhere?.Message, StringComparison.Ordinal);
     }
 
     private static Task<ShopHost> StartShopAsync(RedisServer redis) =>
