@@ -84,6 +84,17 @@ public sealed class SecondsTests
         Assert.Equal([5, null], halved.Sites[0].LagMs);
     }
 
+    [Theory]
+    [InlineData(4, 5, 0, 3)]
+    [InlineData(5, 4, 2, 0)]
+    public void Second_LosesEachKindOfError_WhoseLastRequestBeganEarlier(int refusedAt, int silentAt, int refused, int silent)
+    {
+        var errors = new LastErrors(DateTimeOffset.FromUnixTimeSeconds(refusedAt), DateTimeOffset.FromUnixTimeSeconds(silentAt));
+        var second = new SiteSecond(new(1, 2, 3, 0, 0), null, null, null, null) { LastErrors = errors };
+
+        Assert.Equal(new(1, refused, silent, 0, 0), second.WithoutErrorsBefore(DateTimeOffset.FromUnixTimeSeconds(5)).Requests);
+    }
+
     private static Second Closed(long at, int ok, float? ms = null) =>
         new(at, [new(new(ok, 0, 0, 0, 0), ms, ms, null, null)], DateTimeOffset.FromUnixTimeSeconds(at + 1));
 

@@ -214,6 +214,20 @@ public sealed class ReportStoreTests : IDisposable
         Assert.Equal(cut.Seconds.At.Length, cut.Seconds.Sites[0].LagMs.Length);
     }
 
+    [Fact]
+    public async Task File_ThatIsDeletedBetweenTheListAndItsRead_IsNotFound()
+    {
+        var (files, report) = (new CountedFiles(folder, cacheLifetime: TimeSpan.FromSeconds(3)), Samples.Report());
+        var store = Store(files);
+        await files.WriteAsync(report, Ct);
+        Assert.Null(await store.FindCachedAsync("another", Ct));
+
+        File.Delete(PathOf(report.Id));
+
+        Assert.Null(await store.FindCachedAsync(report.Id, Ct));
+        Assert.Equal(1, files.Reads);
+    }
+
     public void Dispose()
     {
         log.Dispose();

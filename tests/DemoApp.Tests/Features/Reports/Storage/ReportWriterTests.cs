@@ -171,6 +171,24 @@ public sealed class ReportWriterTests(RunningApplication program) : IClassFixtur
         Assert.Equal((isListed, by), (report.Operations.Length == 1, report.By));
     }
 
+    [Fact]
+    public async Task Report_OfARunThatGoesOn_IsSaved_AlsoAfterTheClockWasSetBack()
+    {
+        var folder = Path.Combine(Path.GetDirectoryName(program.Kubeconfig)!, "set-back");
+        var (runs, store) = (Create<RunBook>(), CreateStore(new ReportFiles(folder)));
+        var shifted = new ShiftedClock(clock) { Shift = TimeSpan.FromHours(1) };
+        using var writer = Create<ReportWriter>(runs, store, shifted);
+        await writer.StartAsync(Ct);
+        PlayOutage(runs, lines: 4);
+        var first = await Until.SeenAsync("the first save", () => Tick(() => store.FindNewestAsync(Ct)), saved => saved is not null);
+
+        shifted.Shift = TimeSpan.Zero;
+
+        var second = await Until.SeenAsync(
+            "the next save", () => Tick(() => store.FindNewestAsync(Ct)), saved => saved!.EndedAt != first!.EndedAt);
+        Assert.Equal(("stopped", true), (second!.Status, second.EndedAt < first!.EndedAt));
+    }
+
     public void Dispose() => log.Dispose();
 
     private static void PlayOutage(RunBook runs, int lines = int.MaxValue)
@@ -202,4 +220,15 @@ public sealed class ReportWriterTests(RunningApplication program) : IClassFixtur
         new(storage, maxReports, clock, new Logger<ReportStore>(log));
 
     private T Create<T>(params object[] arguments) => ActivatorUtilities.CreateInstance<T>(program.Services, arguments);
+
+    /// <summary>Shows another time of day, while its timers keep their pace.</summary>
+    private sealed class ShiftedClock(TestClock clock) : TimeProvider
+    {
+        public TimeSpan Shift { get; set; }
+
+        public override DateTimeOffset GetUtcNow() => clock.GetUtcNow() + Shift;
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
+            clock.CreateTimer(callback, state, dueTime, period);
+    }
 }

@@ -3,6 +3,7 @@ using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Runs;
+using DemoApp.Features.Reports.Seconds;
 using DemoApp.Features.Reports.Storage;
 using DemoApp.Kubernetes;
 using DemoApp.Tests.Features.Operations.FailureMatrix;
@@ -64,6 +65,38 @@ public sealed class RunResumerTests(RunningApplication program) : IClassFixture<
         var atEnd = RecordedClusters.AtEndOf(report).Diagnoses[Scenario.A].Facts;
         Assert.False(atEnd.WasLeftBroken);
         Assert.Equal(lab.Replica.State.Cluster(Scenario.A).Rec!.CreatedAt!.Value, atEnd.Rec!.CreatedAt);
+    }
+
+    /// <summary>The stored run is a recorded one, cut off where its database falls silent.</summary>
+    [Theory]
+    [InlineData("nothing", true)]
+    [InlineData("pause", false)]
+    [InlineData("step", false)]
+    [InlineData("order", false)]
+    public async Task Outage_ThatWasInterrupted_ContinuesItsRun_OrElseBeginsAnew(string obstacle, bool continues)
+    {
+        var recorded = RecordOutage(recAge: 0);
+        var stoppedAt = recorded.Events.First(change => change is { Kind: EventKind.Database, Value: "Silent" }).At;
+        var seconds = recorded.Seconds;
+        var sites = obstacle == "order" ? [.. seconds.Sites.Reverse()] : seconds.Sites;
+        var report = recorded with
+        {
+            Status = "stopped",
+            EndedAt = stoppedAt,
+            Events = [.. recorded.Events.Where(change => change.At < stoppedAt)],
+            Seconds = seconds with { Step = obstacle == "step" ? 2 : 1, Sites = sites },
+        };
+        var folder = Path.Combine(Path.GetDirectoryName(program.Kubeconfig)!, $"interrupted-{obstacle}");
+        var store = new ReportStore(new ReportFiles(folder), 1, TimeProvider.System, NullLogger<ReportStore>.Instance);
+        await store.SaveAsync(report, Ct);
+        var (diagnosis, clock) = (Create<DiagnosisService>(), new TestClock(stoppedAt.AddMinutes(obstacle == "pause" ? 10 : 9)));
+        var unread = diagnosis.Stored;
+        using var resumer = Create<RunResumer>(store, Create<RunBook>(), new SecondLog(), diagnosis, clock);
+
+        await resumer.StartAsync(Ct);
+        var stored = await Until.SeenAsync("the stored diagnoses", () => diagnosis.Stored, seen => seen != unread);
+
+        Assert.Equal(continues, stored[Scenario.A].OpenIncident!.BeganAt < clock.GetUtcNow());
     }
 
     private Report RecordOutage(int? recAge)

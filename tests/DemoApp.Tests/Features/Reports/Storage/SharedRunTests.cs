@@ -182,6 +182,15 @@ public sealed class SharedRunTests
         Assert.Equal(isRead ? null : typeof(JsonException), error?.GetType());
     }
 
+    [Fact]
+    public void Run_ThatGoesOn_IncludesTheShareOfAReplicaThatSawItLate()
+    {
+        var open = Share(began: 0, ended: null);
+        var run = new SharedRun(Self with { Runs = [open] }, open, [new("other", At(20), At(62), false, [Share(25, null)])], At(63));
+
+        Assert.Equal(40, run.Merge(RunShare.Merge(Samples.Report("a"), [open])).Sites[0].Requests.Total);
+    }
+
     private static SharedRun Beside(bool otherLeads, int? ended, int? saved)
     {
         var share = Share(0, ended) with { SavedAt = saved is { } second ? At(second) : null };
