@@ -20,4 +20,25 @@ public sealed class LessonInterferenceTests
 
         Assert.Equal(expected, LessonHistory.FindInterference(world.AllOperations[0], world));
     }
+
+    [Theory]
+    [InlineData("running=lose-one-pod written, pods=2", false)]
+    [InlineData("running=lose-one-pod written, b.pods=2", true)]
+    [InlineData("running=lose-one-pod written, recovering", true)]
+    [InlineData("running=lose-one-pod written, state=Error", false)]
+    public void Incident_InterferesOnlyIfItIsAFailureThatTheLessonDoesNotExplain(string situation, bool interferes)
+    {
+        var world = Situation.Play(situation).World;
+
+        Assert.Equal(interferes, LessonHistory.FindInterference(world.AllOperations[0], world) is not null);
+    }
+
+    [Fact]
+    public void Incident_DuringALessonOfALaterRelease_IsNotTakenForItsOwn()
+    {
+        var world = Situation.Play("running=lose-one-pod written, pods=2").World;
+        var unknown = world.AllOperations[0] with { Lesson = world.AllOperations[0].Lesson! with { Id = "later" } };
+
+        Assert.NotNull(LessonHistory.FindInterference(unknown, world with { AllOperations = [unknown] }));
+    }
 }

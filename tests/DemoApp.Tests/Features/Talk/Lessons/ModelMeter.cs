@@ -10,7 +10,12 @@ internal sealed class ModelMeter(ObservedStates states, TimeProvider time) : ILe
     private readonly Lock gate = new();
     private readonly Dictionary<string, long> made = [], sent = [];
 
-    public bool IsBetweenRuns => true;
+    public bool IsBetweenRuns { get; set; } = true;
+
+    /// <summary>Changes the counts that a lesson reads. Null stands for a shop that does not answer.</summary>
+    public Func<VisitCounts, VisitCounts?> ChangeCounts { get; set; } = counts => counts;
+
+    public bool HasOutage { get; set; } = true;
 
     public Task<bool> VisitAsync(string cluster, CancellationToken ct)
     {
@@ -31,10 +36,10 @@ internal sealed class ModelMeter(ObservedStates states, TimeProvider time) : ILe
                 sent[name] = made.GetValueOrDefault(name);
             }
 
-            return Task.FromResult<VisitCounts?>(new(world.Names.ToImmutableDictionary(
+            return Task.FromResult(ChangeCounts(new(world.Names.ToImmutableDictionary(
                 database => database,
                 database => world.Names.ToImmutableDictionary(
-                    shop => shop, shop => (shop == database ? made : sent).GetValueOrDefault(shop)))));
+                    shop => shop, shop => (shop == database ? made : sent).GetValueOrDefault(shop))))));
         }
     }
 
@@ -42,5 +47,5 @@ internal sealed class ModelMeter(ObservedStates states, TimeProvider time) : ILe
         Task.FromResult<RunFigures?>(new("lesson", time.GetUtcNow(), 0, 0, 0));
 
     public Task<RunFigures?> FindOutageAsync(string cluster, CancellationToken ct) =>
-        Task.FromResult<RunFigures?>(new($"outage in {cluster}", default, 84, 0, 0));
+        Task.FromResult<RunFigures?>(HasOutage ? new($"outage in {cluster}", default, 84, 0, 0) : null);
 }

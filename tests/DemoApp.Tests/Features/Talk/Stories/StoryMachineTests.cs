@@ -212,6 +212,20 @@ public sealed class StoryMachineTests
         Assert.Equal(isShown, ending is not null);
     }
 
+    [Theory]
+    [InlineData("federate", false)]
+    [InlineData("break", true)]
+    [InlineData(null, false)]
+    public void Operation_ThatHasFailed_AnnouncesTheNextAttempt_OnlyIfThatIsOfAnotherKind(string? wanted, bool isAnnounced)
+    {
+        var request = wanted is null ? null : OperationKinds.Named(wanted).Example(["a"]);
+        var context = StoryContext.Waits("another way") with { Request = request };
+
+        var (view, _) = Step(At(Act.Federate, new StoryRequest()), context, Ended(OperationStatus.Failed));
+
+        Assert.Equal(isAnnounced, view.Story!.WaitsFor!.Contains("another way", StringComparison.Ordinal));
+    }
+
     private static StoryContext Wants => StoryContext.Wants(Wanted, "not yet");
 
     private static OperationView Begin(OperationRequest request)
