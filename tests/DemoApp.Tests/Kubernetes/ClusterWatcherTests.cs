@@ -157,5 +157,28 @@ public sealed class ClusterWatcherTests : IAsyncLifetime
         Assert.Equal([new(FederationProduct.Cilium, "cilium.io", "v1")], cluster.Watchers.Current[0].Federations!.Value);
     }
 
+    [Fact]
+    public async Task Rediscovery_ThatFails_KeepsTheProductThatWasFound()
+    {
+        await cluster.DefineAsync("multicluster.x-k8s.io", "serviceexports", "ServiceExport");
+        await cluster.Watchers.RediscoverAsync(Ct);
+        var found = Assert.Single(cluster.Watchers.Current[0].Federations!.Value);
+        cluster.Fail("multicluster.x-k8s.io/v1", HttpStatusCode.InternalServerError);
+
+        await cluster.Watchers.RediscoverAsync(Ct);
+
+        Assert.Equal(found, Assert.Single(cluster.Watchers.Current[0].Federations!.Value));
+    }
+
+    [Fact]
+    [CiTier]
+    public async Task Rediscovery_OfAClusterThatDoesNotAnswer_DoesNotWait()
+    {
+        cluster.Fail("/", HttpStatusCode.ServiceUnavailable);
+        await cluster.UntilAsync(snapshot => !snapshot.Connected);
+
+        Assert.True(cluster.Watchers.RediscoverAsync(Ct).IsCompletedSuccessfully);
+    }
+
     private static string PodNames(ClusterSnapshot snapshot) => string.Join(' ', snapshot.Pods.Select(pod => pod.Name));
 }

@@ -71,6 +71,18 @@ public sealed class ConfigMapsTests : IAsyncLifetime
         Assert.Equal("listed", Assert.Single(await api.Maps.ListVersionsAsync("tests", "kind=test", Ct)).Name);
     }
 
+    [Fact]
+    public async Task Put_WhileSomebodyKeepsCreatingAndDeleting_GivesUp()
+    {
+        using var api = Connect(method =>
+            Task.FromResult<HttpStatusCode?>(method == HttpMethod.Post ? HttpStatusCode.Conflict : HttpStatusCode.NotFound));
+
+        var error = await Assert.ThrowsAsync<ApiAnswerException>(() => api.Maps.PutAsync(new("shared", [new("ours", "2")]), Ct));
+
+        Assert.Equal("somebody else keeps creating and deleting ConfigMap shared in a", error.Message);
+        Assert.Equal(["PATCH", "POST", "PATCH"], methods);
+    }
+
     private Task<V1ConfigMap> CreateByHandAsync(string name) => cluster.Client.CoreV1.CreateNamespacedConfigMapAsync(
         new() { Metadata = new() { Name = name }, Data = new Dictionary<string, string> { ["theirs"] = "1" } },
         WatchedCluster.Namespace, cancellationToken: Ct);

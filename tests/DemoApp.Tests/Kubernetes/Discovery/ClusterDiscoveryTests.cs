@@ -1,6 +1,9 @@
 using System.Collections.Immutable;
+using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Discovery;
 using DemoApp.Platform.Targets;
+using k8s;
+using k8s.Models;
 using Microsoft.Extensions.Configuration;
 using Xunit;
 
@@ -85,6 +88,30 @@ public sealed class ClusterDiscoveryTests
         entries = ClusterDiscovery.ChooseNames(entries);
 
         Assert.Equal(names, string.Join(' ', entries.Select(entry => entry.Name)));
+    }
+
+    [Fact]
+    public async Task Database_WithoutAResource_IsFoundByTheServiceThatHasItsName()
+    {
+        const string Selector = "selector: {redis.io/bdb-1: '1'}";
+        await using var cluster = await WatchedCluster.StartAsync();
+        (string Name, string Spec)[] services =
+        [
+            ("cart", Selector), ("cart-headless", $"{Selector}, clusterIP: None"), ("cart-outside", $"{Selector}, type: NodePort"),
+            ("redis-12000", Selector), ("testdb-federated", Selector), ("web", "selector: {app: web}"), ("manual", "type: ClusterIP"),
+        ];
+        foreach (var (name, spec) in services)
+        {
+            var service = KubernetesYaml.Deserialize<V1Service>(
+                $$"""{metadata: {name: {{name}} }, spec: {ports: [{port: 1}], {{spec}} } }""");
+            await cluster.Client.CoreV1.CreateNamespacedServiceAsync(
+                service, WatchedCluster.Namespace, cancellationToken: TestContext.Current.CancellationToken);
+        }
+        using var api = new ClusterApi(cluster.Config, TimeProvider.System);
+
+        var found = await new RedisResources(api.Calls).ListDatabasesAsync(TestContext.Current.CancellationToken);
+
+        Assert.Equal(new("cart", HasResource: false), Assert.Single(found));
     }
 
     private static ImmutableArray<ClusterSettings> Entries(params string[] settings)

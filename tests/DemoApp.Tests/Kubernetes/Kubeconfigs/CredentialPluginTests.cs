@@ -92,6 +92,30 @@ public sealed class CredentialPluginTests : IDisposable
         Assert.Equal(message, error.Message);
     }
 
+    /// <param name="expected">The authority that the plugin gets. The script returns it as its token.</param>
+    [Theory]
+    [InlineData("certificate-authority-data: d2hv", "d2hv")]
+    [InlineData("insecure-skip-tls-verify: true", "none")]
+    [CiTier]
+    public async Task Plugin_ThatAsksForTheCluster_GetsItsAuthorityIfItHasOne(string setting, string expected)
+    {
+        const string Echo = """
+            data=$(echo "$KUBERNETES_EXEC_INFO" | sed -n 's/.*"certificate-authority-data":"\([^"]*\)".*/\1/p')
+            echo '{"status":{"token":"'"${data:-none}"'"}}'
+            """;
+        await File.WriteAllTextAsync(PathOf("plugin.sh"), Echo, Ct);
+        var text = new KubeconfigText(
+            $$$"""
+            clusters: [{name: c, cluster: {server: 'https://one.example', {{{setting}}} }}]
+            users: [{name: u, user: {exec: {command: sh, args: ['{{{PathOf("plugin.sh")}}}'] } } }]
+            """,
+            folder.FullName);
+
+        var (token, _) = await new PluginProcess(text.Users["u"].Plugin!, folder.FullName, text.Clusters["c"], time).RunAsync(Ct);
+
+        Assert.Equal(expected, token);
+    }
+
     public void Dispose() => folder.Delete(recursive: true);
 
     private static async Task<string?> TokenAsync(CredentialPlugin plugin) => (await plugin.GetAuthenticationHeaderAsync(Ct)).Parameter;

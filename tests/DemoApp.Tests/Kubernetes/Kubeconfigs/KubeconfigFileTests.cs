@@ -49,6 +49,7 @@ public sealed class KubeconfigFileTests : IDisposable
     [InlineData("", "auth-provider: {name: gcp, config: {access-token: x}}", "user u: auth-provider 'gcp' is not supported")]
     [InlineData("", "exec: {command: login, interactiveMode: Always}", "user u: interactiveMode Always is not supported")]
     [InlineData("", "exec: {apiVersion: v1}", "user u: exec has no command")]
+    [InlineData("proxy-url: proxy.example", "", "cluster c: proxy-url must be a URL")]
     public void Setting_ThatIsNotSupported_IsRefusedByName(string cluster, string user, string why) => Assert.Contains(
         why, Assert.Throws<KubeConfigException>(() => Read($"server: https://one.example, {cluster}", user)).Message, StringComparison.Ordinal);
 
@@ -141,6 +142,39 @@ public sealed class KubeconfigFileTests : IDisposable
         Assert.Equal("https://one.example", told["cluster"]!["server"]!.GetValue<string>());
         Assert.Equal("who signs", System.Text.Encoding.ASCII.GetString(Convert.FromBase64String(told["cluster"]!["certificate-authority-data"]!.GetValue<string>())));
         Assert.Equal("""{"audience":"06","retries":3}""", told["cluster"]!["config"]!.ToJsonString());
+    }
+
+    [Theory]
+    [InlineData("contexts: []", "it has no current-context. Set Context")]
+    [InlineData("current-context: null", "it has no current-context. Set Context")]
+    [InlineData("contexts: [\n  name: {", "line 3, column 1: ")]
+    [InlineData(null, "cannot be read: Could not find file")]
+    public void File_ThatCannotBeUsed_IsNamedWithTheReason(string? content, string why)
+    {
+        var file = Path.Combine(folder.FullName, "config");
+        if (content is not null)
+        {
+            File.WriteAllText(file, content);
+        }
+
+        var error = Assert.Throws<KubeConfigException>(() => KubeconfigFile.Read(file, context: null));
+
+        Assert.StartsWith($"the kubeconfig {file} cannot be read: ", error.Message, StringComparison.Ordinal);
+        Assert.Contains(why, error.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("bm90IGEgY2VydGlmaWNhdGU=")]
+    [InlineData("not base64")]
+    public void AuthorityData_ThatIsNoCertificate_IsRefused(string data) =>
+        Assert.Throws<KubeConfigException>(() => Read($"server: https://one.example, certificate-authority-data: {data}", ""));
+
+    [Fact]
+    public void AuthProvider_Oidc_RenewsItsToken()
+    {
+        var user = "auth-provider: {name: oidc, config: {client-id: a, idp-issuer-url: 'https://issuer.example', refresh-token: r}}";
+
+        Assert.IsType<k8s.Authentication.OidcTokenProvider>(Read("server: https://one.example", user).Read.TokenProvider);
     }
 
     public void Dispose() => folder.Delete(recursive: true);
