@@ -28,6 +28,10 @@ public sealed class CommandLineErrorTests
     [InlineData("--redis redis+cluster://db", "Cluster mode is not supported")]
     [InlineData("--redis db:6379,abortConnect=false", "--redis has options after a comma")]
     [InlineData("--cacert missing.pem", "--cacert is 'missing.pem'. Use a PEM file with a certificate.")]
+    [InlineData("--learn 0s", "--learn is '0s'. Use a time with a unit")]
+    [InlineData("--learn 61m", "--learn is '61m'. Use a time with a unit")]
+    [InlineData("--learn soon", "--learn is 'soon'. Use a time with a unit")]
+    [InlineData("--redis http://db", "--redis has the scheme http.")]
     public async Task Test_WithAnInvalidValue_IsNotRun(string line, string message)
     {
         var run = await CommandRun.RunAsync(["test", .. line.Split(' '), "--", "app"]);
@@ -59,5 +63,17 @@ public sealed class CommandLineErrorTests
         {
             File.Delete(file);
         }
+    }
+
+    /// <summary>A script passes an empty word for a variable that is not set.</summary>
+    [Theory]
+    [InlineData("'' is not a command.", "")]
+    [InlineData("--method is ''.", "test", "--url", "http://a", "--method", "", "--", "app")]
+    public async Task Word_ThatIsEmpty_StartsNothing(string message, params string[] words)
+    {
+        var run = await CommandRun.RunAsync(words);
+
+        Assert.Equal((null, null), (run.Start, run.Test));
+        Assert.StartsWith(message, run.Errors[0], StringComparison.Ordinal);
     }
 }

@@ -60,4 +60,14 @@ public sealed class StartBannerTests
     [Fact]
     public void Banner_OnWindows_SetsKubeconfigForPowerShell() =>
         Assert.Contains("$Env:KUBECONFIG='/anna''s/config'", (Banner with { IsWindows = true }).GetText(), StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("db.example:6380", true)]
+    [InlineData("redis://db:port", false)]
+    public void Banner_ShowsRedisCli_OnlyForAnAddressWithAHost(string address, bool isShown)
+    {
+        var banner = Banner with { Target = new(TargetKind.Clusters, [new("0") { Name = "a", Testdb = address }]) };
+
+        Assert.Equal(isShown, banner.GetText().Contains("redis-cli", StringComparison.Ordinal));
+    }
 }

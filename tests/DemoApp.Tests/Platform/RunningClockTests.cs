@@ -38,6 +38,18 @@ public sealed class RunningClockTests
         Assert.True(timeout.IsCancellationRequested);
     }
 
+    [Fact]
+    public void PeriodicTimer_OfAStalledProcess_IsNotPostponed()
+    {
+        var (time, ticks) = (new TestClock(), 0);
+        using var clock = new RunningClock(time);
+        using var timer = clock.CreateTimer(_ => ticks++, null, TimeSpan.FromSeconds(10), TimeSpan.FromSeconds(10));
+
+        time.Advance(TimeSpan.FromSeconds(10));
+
+        Assert.Equal(1, ticks);
+    }
+
     /// <summary>Runs the heartbeat within the fake clock's step.</summary>
     private sealed class InlineContext : SynchronizationContext
     {

@@ -1,6 +1,7 @@
 using DemoApp.Features.Applications;
 using DemoApp.Redis;
 using DemoApp.Tests.Features.Shop;
+using DemoApp.Tests.Redis.Errors;
 using Microsoft.Extensions.Logging.Abstractions;
 using StackExchange.Redis;
 using Xunit;
@@ -37,6 +38,29 @@ public sealed class ApplicationRegistryTests
         var outage = book.Current.Single().Outage!;
         Assert.NotNull(outage.BackAfter);
         Assert.Equal((null, null, null), (outage.Unanswered, outage.LongestWait, outage.Errors));
+    }
+
+    [Theory]
+    [InlineData("", "answering_ms:1", 0)]
+    [InlineData("name=cart age=60", "answering_ms:1\r\npending:1", 0)]
+    [InlineData("name=cart age=60", "answering_ms:1\r\npending:0", 1)]
+    public async Task Poll_WhoseFactsAreMissingOrIncomplete_ChangesNothing(string clients, string info, int applications)
+    {
+        using var server = new MisbehavingServer(_ => null);
+        await using var connection = await ConnectionMultiplexer.ConnectAsync($"127.0.0.1:{server.Port},allowAdmin=true,protocol=resp2");
+        server.Reply = command => command switch
+        {
+            "CLIENT" => $"${clients.Length}\r\n{clients}\r\n",
+            "INFO" => $"${info.Length}\r\n{info}\r\n",
+            _ => null,
+        };
+        var options = new TestdbOptions { Sites = [new("site-a", "a:6379", null, null)] };
+        var monitor = new TestdbMonitor(options, TimeProvider.System, NullLogger<TestdbMonitor>.Instance);
+        var registry = new ApplicationRegistry(monitor, options, TimeProvider.System);
+
+        await registry.LookAsync("site-a", connection.GetDatabase());
+
+        Assert.Equal(applications, registry.Current.Count());
     }
 
     private static async Task LookAsync(ApplicationRegistry book, RedisServer redis)

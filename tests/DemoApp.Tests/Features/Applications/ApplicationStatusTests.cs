@@ -157,6 +157,10 @@ public sealed class ApplicationStatusTests
         Assert.Equal((null, 5.0), (outage.LongestWait, outage.BackAfter!.Value.TotalSeconds));
     }
 
+    [Fact]
+    public void Application_WhoseConnectionOutlivedTheOutage_IsBackAtOnce() => Assert.Equal(
+        TimeSpan.Zero, Seen(Seen([], "name=cart age=60", at: 0), "name=cart age=125", at: 65, Outage)[0].Outage!.BackAfter);
+
     private static ApplicationsInfo? Info(params string[] lines) =>
         ApplicationsInfo.Parse($"answering_ms:20000\r\n{string.Concat(lines.Select(line => $"application:{line}\r\n"))}");
 

@@ -51,6 +51,14 @@ public sealed class EndingTests
     public void Ending_HoldsUnlessAFailureEndedLater(string words, int since, bool holds) =>
         Assert.Equal(holds, Ending.Holds(At(since), [After(words)], [], At(30)));
 
+    [Fact]
+    public void Ending_DoesNotHoldDuringAFailure()
+    {
+        var failing = ClusterDiagnosis.Next(After("ok"), Facts.Parse("2"), At(25));
+
+        Assert.False(Ending.Holds(At(20), [failing], [], At(30)));
+    }
+
     private static DateTimeOffset At(int second) => DateTimeOffset.UnixEpoch.AddSeconds(second);
 
     private static ClusterDiagnosis After(string words)

@@ -64,6 +64,15 @@ public sealed class InvitationTests
         [$"http://{Own}:8080/", "http://10.8.0.6:8080/"],
         (Machine("http://[::]:8080") with { Own = [IPAddress.Parse(Own), IPAddress.Parse("10.8.0.6")] }).AddressesFor("/"));
 
+    [Theory]
+    [InlineData($"http://{Own}:8080/", true)]
+    [InlineData($"http://{Own}:8081/", false)]
+    [InlineData("http://192.168.1.21:8080/", false)]
+    [InlineData("http://demo.example:8080/", false)]
+    [InlineData("no address", false)]
+    public void Address_IsTheProgramsOwn_OnlyWithItsIpAddressAndPort(string address, bool isOwn) =>
+        Assert.Equal(isOwn, Machine("http://localhost:8080").IsOwnListener(address));
+
     private static HostAddresses Wsl(string listens) => Machine(listens) with { Own = [], WslPrivate = [IPAddress.Parse("172.28.0.2")] };
 
     private static HostAddresses Machine(string listens) => new([new Uri(listens)], [IPAddress.Parse(Own)], IsVisible: true);

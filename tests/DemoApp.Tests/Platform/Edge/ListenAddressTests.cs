@@ -95,6 +95,28 @@ public sealed class ListenAddressTests
         Directory.Delete(data, recursive: true);
     }
 
+    [Fact]
+    public void Check_HostName_IsLeftToKestrel()
+    {
+        using var other = new TcpListener(IPAddress.Loopback, 0);
+        other.Start();
+
+        Assert.Empty(UrlCheck.FindErrors(Of($"Urls=http://demo.example:{((IPEndPoint)other.LocalEndpoint).Port}")));
+    }
+
+    [Theory]
+    [InlineData("Urls", true)]
+    [InlineData("Kestrel:Endpoints:Web:Url", false)]
+    public void Check_TakenPort_SuggestsAFreeOneOnlyForUrls(string setting, bool suggests)
+    {
+        using var other = new TcpListener(IPAddress.Loopback, 0);
+        other.Start();
+
+        var sentence = Assert.Single(UrlCheck.FindErrors(Of($"{setting}=http://{other.LocalEndpoint}")));
+
+        Assert.Equal(suggests, sentence.Contains(", such as --Urls=http://127.0.0.1:", StringComparison.Ordinal));
+    }
+
     private static IConfigurationRoot Of(params string[] settings) => new ConfigurationBuilder().AddInMemoryCollection(
         settings.Select(one => KeyValuePair.Create(one[..one.IndexOf('=')], (string?)one[(one.IndexOf('=') + 1)..]))).Build();
 }

@@ -118,6 +118,12 @@ public sealed class OptionsBindingTests
             ["Presenter:Oidc:Authority", "Presenter:Oidc:ClientId", "Presenter:Oidc:Value"], error.Failures.Select(line => line.Split(' ')[0]));
     }
 
+    [Theory]
+    [InlineData("1500ms")]
+    [InlineData("999999h")]
+    public void Seconds_ThatAreNoWholeNumberInRange_AreRefused(string text) =>
+        Assert.Throws<OptionsValidationException>(() => Create<AudienceOptions>(("Audience:Refresh", text)));
+
     private static T Create<T>(params (string Key, string? Value)[] settings) where T : class => TestOptions.Create<T>(
         (services, configuration) =>
         {

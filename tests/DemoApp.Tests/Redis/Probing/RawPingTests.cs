@@ -38,4 +38,22 @@ public sealed class RawPingTests
 
         Assert.Equal(TestdbStatus.Serving, (await ping).Status);
     }
+
+    [Theory]
+    [InlineData("", "accepts connections but does not answer within 300 ms")]
+    [InlineData(",ssl=true", "accepts connections but does not finish a TLS handshake within 300 ms")]
+    public async Task Server_ThatStaysSilent_IsNamedWithTheStepThatTimedOut(string options, string detail)
+    {
+        var (ct, clock) = (TestContext.Current.CancellationToken, new TestClock());
+        using var server = new TcpListener(IPAddress.Loopback, 0);
+        server.Start();
+        var limit = TimeSpan.FromMilliseconds(300);
+
+        var ping = RawPing.SendAsync(new($"{server.LocalEndpoint}{options}", AccessFiles.None), null, limit, clock, ct);
+        using var connection = await server.AcceptSocketAsync(ct);
+        await connection.ReceiveAsync(new byte[1], ct);
+        clock.Advance(limit);
+
+        Assert.Equal((TestdbStatus.Silent, detail), ((await ping).Status, (await ping).Detail));
+    }
 }
