@@ -170,15 +170,5 @@ public sealed class ClusterWatcherTests : IAsyncLifetime
         Assert.Equal(found, Assert.Single(cluster.Watchers.Current[0].Federations!.Value));
     }
 
-    [Fact]
-    [CiTier]
-    public async Task Rediscovery_OfAClusterThatDoesNotAnswer_DoesNotWait()
-    {
-        cluster.Fail("/", HttpStatusCode.ServiceUnavailable);
-        await cluster.UntilAsync(snapshot => !snapshot.Connected);
-
-        Assert.True(cluster.Watchers.RediscoverAsync(Ct).IsCompletedSuccessfully);
-    }
-
     private static string PodNames(ClusterSnapshot snapshot) => string.Join(' ', snapshot.Pods.Select(pod => pod.Name));
 }

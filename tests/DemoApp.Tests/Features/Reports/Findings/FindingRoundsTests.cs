@@ -45,7 +45,8 @@ public sealed class FindingRoundsTests(RunningApplication program) : IClassFixtu
         var engine = program.Services.GetRequiredService<OperationEngine>();
         var states = program.Services.GetRequiredService<ObservedStates>();
         await Until.TrueAsync("Chaos Mesh", () => states.Current.Cluster(Cluster).Chaos.MayCreate);
-        await engine.StartAsync(new FaultRequest([Cluster], "slow"), new("anna"), null, TestContext.Current.CancellationToken);
+        var fault = await engine.StartAsync(new FaultRequest([Cluster], "slow"), new("anna"), null, TestContext.Current.CancellationToken);
+        await Until.TrueAsync("the operation's end", () => !program.Services.GetRequiredService<OperationRunner>().IsExecuting(fault.Id));
         await Until.TrueAsync("the round", () => rounds.Current.Open);
 
         var receipt = findings.Submit(new Finding(Cluster, "The network is slow.", "fault"), address: null);
