@@ -13,7 +13,7 @@ def work(name, **options)
       result = begin
         client.incr(name)
         "ok"
-      rescue Redis::BaseError
+      rescue Redis::BaseError, Errno::ECONNRESET # redis-rb 4.8 does not wrap a reset that comes while it connects.
         "error"
       end
       $stdout.write("#{name} #{start} #{now} #{result}\n")
