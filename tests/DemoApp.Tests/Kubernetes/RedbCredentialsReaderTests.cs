@@ -99,4 +99,22 @@ public sealed class RedbCredentialsReaderTests(RunningApplication program) : ICl
         Assert.Equal("not allowed: get secrets/redb-testdb in namespace redis of demo-clustera (verb missing: get)", error.Message);
         Assert.Equal(new(11069, null, RequiresTls: false), await viewer.Home.Credentials.ReadAsync("testdb", withPassword: false, Ct));
     }
+
+    [Fact]
+    public async Task Database_WithoutAPortOrAService_HasNoPortYet()
+    {
+        using var client = new k8s.Kubernetes(KubernetesClientConfiguration.BuildConfigFromConfigFile(program.Kubeconfig, Cluster));
+        using var reaadb = JsonDocument.Parse(
+            """
+            { "apiVersion": "app.redislabs.com/v1alpha1", "kind": "RedisEnterpriseActiveActiveDatabase", "metadata": { "name": "new" },
+              "spec": { "participatingClusters": [{ "name": "demo-clustera" }] } }
+            """);
+        await client.CustomObjects.CreateNamespacedCustomObjectAsync(
+            reaadb.RootElement, "app.redislabs.com", "v1alpha1", "redis", "redisenterpriseactiveactivedatabases", cancellationToken: Ct);
+        using var apis = new ClusterApis([Clusters.Home.Config with { Service = "new" }], TimeProvider.System);
+
+        var error = await Assert.ThrowsAsync<ApiAnswerException>(() => apis.Home.Credentials.ReadAsync("new", withPassword: false, Ct));
+
+        Assert.Equal("database new in demo-clustera has no port yet", error.Message);
+    }
 }

@@ -115,6 +115,56 @@ public sealed class DrillViewTests(RunningApplication program) : IClassFixture<R
             new(At(second), "a", verb, "Pod", "redis", "a-0", new Dictionary<string, string?>(), ["rladmin"]);
     }
 
+    [Fact]
+    public async Task Hints_EndWithTheThird()
+    {
+        Store("Running", "running", drill => drill with { HintsUsed = 3, Setup = drill.Setup with { Cluster = "demo-clustera" } });
+
+        var view = await Create<DrillService>(store, log, Create<DrillHints>(store)).TakeHintAsync(TestContext.Current.CancellationToken);
+
+        Assert.Equal((3, 0), (view.Hints.Length, view.HintsLeft));
+        Assert.Empty(store.Last!.Events);
+    }
+
+    [Fact]
+    public async Task Drill_ThatIsGivenUpWhileItIsPrepared_HasNoDebrief()
+    {
+        Store("Preparing", "running", drill => drill with { StartedAt = null });
+        var drills = Create<DrillService>(store, log, Create<DrillJudge>(store, log), Create<DrillRestore>(store, log));
+
+        var view = await drills.GiveUpAsync(TestContext.Current.CancellationToken);
+
+        Assert.Equal((DrillStatus.GivenUp, null, true), (view.Status, view.Debrief, store.Last!.WantsRestore));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Drill_WhoseRecordIsMissing_SaysWhichFileLacksIt(bool hasEarlierRecord)
+    {
+        if (hasEarlierRecord)
+        {
+            Store("Solved", "succeeded");
+        }
+        log.Learn(Operation("next", new DrillKind(), "running", second: 100));
+
+        var error = await Record.ExceptionAsync(() => Create<DrillRunner>(store, log).RestoreAsync(TestContext.Current.CancellationToken));
+
+        Assert.Equal("the drill is missing from drills.json in the data directory", error?.Message);
+    }
+
+    [Fact]
+    public async Task Restore_ThatRunsOutOfTime_FailsItsStep_AndSaysWhatToDo()
+    {
+        Store("Solved", "running");
+        var restore = Create<DrillRestore>(store, log, new OperationOptions { Deadline = TimeSpan.Zero });
+
+        var progress = await Create<DrillRunner>(store, log, restore).RestoreAsync(TestContext.Current.CancellationToken);
+
+        Assert.True(progress.HasFailed);
+        Assert.StartsWith("The lab could not be restored: it took too long. Reset to try again.", View.Error, StringComparison.Ordinal);
+    }
+
     private static DateTimeOffset At(int second) => DateTimeOffset.UnixEpoch.AddSeconds(second);
 
     private static OperationView Operation(string id, OperationKind kind, string status, int second) =>

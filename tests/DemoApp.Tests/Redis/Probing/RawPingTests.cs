@@ -56,4 +56,16 @@ public sealed class RawPingTests
 
         Assert.Equal((TestdbStatus.Silent, detail), ((await ping).Status, (await ping).Detail));
     }
+
+    [Fact]
+    public async Task Connection_ThatIsNotMadeInTime_IsSaid()
+    {
+        using var server = new TcpListener(IPAddress.Loopback, 0);
+        server.Start();
+        var access = new TestdbAccess($"{server.LocalEndpoint}", AccessFiles.None);
+
+        var result = await RawPing.SendAsync(access, null, TimeSpan.Zero, TimeProvider.System, TestContext.Current.CancellationToken);
+
+        Assert.Equal("no connection within 0 ms", result.Detail);
+    }
 }

@@ -299,6 +299,32 @@ public sealed class EngineTests : IAsyncLifetime
         Assert.True(seen.IsRunning);
     }
 
+    [Fact]
+    public async Task Reset_OfAFaultThatSomebodyHasJustDeleted_SaysThatItFoundNone()
+    {
+        await lab.RunAsync(new FaultRequest([A], "slow"));
+        lab.Replica.Intercept = async (_, request, _, send) =>
+        {
+            var response = await send();
+            return request.Method == HttpMethod.Delete ? await Respond(HttpStatusCode.NotFound) : response;
+        };
+
+        var reset = await lab.RunAsync(ResetKind.Request);
+
+        Assert.Contains(reset.Steps, step => step.Detail == "none found");
+    }
+
+    [Fact]
+    public async Task Command_ThatFailsInItsPod_IsAnErrorWithItsLastLine()
+    {
+        var pods = lab.Replica.Get<ObservedStates>().Commands(A).Pods;
+        List<string> lines = [];
+
+        var error = await Assert.ThrowsAsync<ApiAnswerException>(() => pods.RladminAsync($"{A}-0", ["no-such-command"], lines.Add, Ct));
+
+        Assert.Equal(lines[^1], error.Message);
+    }
+
     private static Task<HttpResponseMessage> Respond(HttpStatusCode status) =>
         Task.FromResult(new HttpResponseMessage(status) { Content = new StringContent("""{"message":"etcd is unavailable"}""") });
 

@@ -133,6 +133,21 @@ public sealed class TakeoverTests : IAsyncLifetime
         Task<bool> EndAsync() => Records.PatchAsync(OperationRecord.NameOf(id), OperationRecord.Of(ended), Ct);
     }
 
+    [Fact]
+    public async Task Operation_WhoseLeaseCannotBeWritten_IsTakenOverOnlyOnceItCan()
+    {
+        var id = await OrphanAsync(Route);
+        var isFailing = true;
+        lab.Replica.Intercept = async (cluster, request, body, send) =>
+            isFailing && ApiCall.From(cluster, request, body, Phase.Running).IsLease ? new(HttpStatusCode.Forbidden) : await send();
+
+        await lab.AdvanceAsync(2 * Lease);
+        Assert.Equal((false, true), (lab.Replica.Get<OperationRegistry>().IsMine(id), lab.Replica.Log.Find(id)!.IsRunning));
+
+        isFailing = false;
+        Assert.Equal(OperationStatus.Succeeded, (await WaitForEndAsync(id)).Status);
+    }
+
     /// <summary>Kills the replica before its first change arrives, and starts another. The Leases expire once the clock moves.</summary>
     private async Task<string> OrphanAsync(OperationRequest request)
     {

@@ -196,6 +196,20 @@ public sealed class KindEdgeCaseTests
         Assert.Equal((role, isRacing ? null : "not there"), ($"{step.Role}", step.Check?.Invoke(world, false).Detail));
     }
 
+    [Theory]
+    [InlineData("multicluster.x-k8s.io", 1)]
+    [InlineData("net.gke.io", 8)]
+    public void Federation_ByServiceExport_WaitsLongerOnGke(string group, int minutes)
+    {
+        var world = Play("all.product=MultiClusterServices");
+        var api = world.Clusters[0].Federations!.Value[0] with { Group = group };
+        world = world with { Clusters = [.. world.Clusters.Select(cluster => cluster with { Federations = [api] })] };
+
+        var step = new FederateRequest(["a"]).Draft(world).Steps.First(found => found.Id == FederationSteps.EndpointStep);
+
+        Assert.Equal(TimeSpan.FromMinutes(minutes), step.Timeout!.Limit);
+    }
+
     private static ObservedState Play(string row) => Situation.Play(row).World;
 
     private static OperationView Begin(OperationRequest request) =>

@@ -58,13 +58,17 @@ public sealed class FindingRoundsTests(RunningApplication program) : IClassFixtu
     }
 
     [Fact]
-    public void Outage_WithoutAnObservedCause_SaysSoInItsAnswer()
+    public void Outage_WithoutAnObservedCause_SaysSoInItsAnswer_AlsoAfterItsEnd()
     {
         var clusters = new Dictionary<string, ClusterDiagnosis>();
         runs.Step(RunPlay.Input("0 see a b".Split(' '), clusters), []);
         runs.Step(RunPlay.Input("4 see a!silent b".Split(' '), clusters), []);
 
-        Assert.Equal("DemoApp did not see what caused this outage.", rounds.Reveal().Answer);
+        var revealed = rounds.Reveal();
+        runs.Stop(RunPlay.Zero.AddSeconds(10));
+
+        Assert.Equal("DemoApp did not see what caused this outage.", revealed.Answer);
+        Assert.Equal((revealed.Id, revealed.Answer), (rounds.Current.Id, rounds.Current.Answer));
     }
 
     [Fact]

@@ -51,6 +51,19 @@ public sealed class LessonRunnerTests : IAsyncLifetime
         Assert.StartsWith("The counts did not meet", lesson.Lesson.Headline, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Lesson_WhoseCountsAreMissingNowAndThen_WaitsForThem_AndNamesAnIncompleteReport()
+    {
+        var reads = 0;
+        Meter.ChangeCounts = counts => ++reads % 2 == 0 ? counts : null;
+        Meter.IsOutageIncomplete = true;
+
+        var lesson = await PlayAsync();
+
+        Assert.Equal(true, lesson.Lesson!.AsAnnounced);
+        Assert.EndsWith("A replica's requests are partly missing.", lesson.Lesson.Text, StringComparison.Ordinal);
+    }
+
     private async Task<OperationView> PlayAsync()
     {
         var request = new LessonRequest("cut-the-link", Scenario.A);

@@ -17,6 +17,9 @@ internal sealed class ModelMeter(ObservedStates states, TimeProvider time) : ILe
 
     public bool HasOutage { get; set; } = true;
 
+    /// <summary>Whether the last outage's report lacks a replica's requests.</summary>
+    public bool IsOutageIncomplete { get; set; }
+
     public Task<bool> VisitAsync(string cluster, CancellationToken ct)
     {
         lock (gate)
@@ -46,6 +49,9 @@ internal sealed class ModelMeter(ObservedStates states, TimeProvider time) : ILe
     public Task<RunFigures?> ReadLastRunAsync(string cluster, CancellationToken ct) =>
         Task.FromResult<RunFigures?>(new("lesson", time.GetUtcNow(), 0, 0, 0));
 
-    public Task<RunFigures?> FindOutageAsync(string cluster, CancellationToken ct) =>
-        Task.FromResult<RunFigures?>(HasOutage ? new($"outage in {cluster}", default, 84, 0, 0) : null);
+    public Task<RunFigures?> FindOutageAsync(string cluster, CancellationToken ct)
+    {
+        var outage = new RunFigures($"outage in {cluster}", default, 84, 0, 0) { IsIncomplete = IsOutageIncomplete };
+        return Task.FromResult(HasOutage ? outage : null);
+    }
 }
