@@ -136,7 +136,7 @@ test("Invitation_AfterAFailedRequest_IsAskedForAgain", async (t) => {
 
   for (let tick = 0; tick < 3; tick++) {
     await invitation.update("epoch");
-    seen.push(invitation.missingSettings());
+    seen.push(invitation.current()?.startWith ?? null);
   }
 
   assert.deepEqual([seen, fetch.mock.callCount()], [[null, [], []], 2]);
