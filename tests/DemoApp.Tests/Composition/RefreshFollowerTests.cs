@@ -7,6 +7,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Composition;
 
+[CiTier]
 public sealed class RefreshFollowerTests(RunningApplication program) : IClassFixture<RunningApplication>
 {
     private const string Name = "demoapp-refresh";

@@ -158,6 +158,7 @@ public sealed class ClusterWatcherTests : IAsyncLifetime
     }
 
     [Fact]
+    [CiTier]
     public async Task Rediscovery_ThatFails_KeepsTheProductThatWasFound()
     {
         await cluster.DefineAsync("multicluster.x-k8s.io", "serviceexports", "ServiceExport");

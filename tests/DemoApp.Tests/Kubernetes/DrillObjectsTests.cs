@@ -5,6 +5,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Kubernetes;
 
+[CiTier]
 public sealed class DrillObjectsTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;

@@ -10,6 +10,7 @@ using Xunit;
 namespace DemoApp.Tests.Features.Drill;
 
 /// <summary>Each test states a stored drill and its operation, and reads what the learner sees. The drill began at second 10.</summary>
+[CiTier]
 public sealed class DrillViewTests(RunningApplication program) : IClassFixture<RunningApplication>
 {
     private readonly DrillStore store = new(folder: null, NullLogger.Instance);

@@ -8,6 +8,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Features.Mcp;
 
+[CiTier]
 public sealed class ReportToolTests(RunningApplication program) : IClassFixture<RunningApplication>
 {
     [Fact]

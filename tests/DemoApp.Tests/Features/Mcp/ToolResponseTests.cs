@@ -12,6 +12,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Features.Mcp;
 
+[CiTier]
 public sealed class ToolResponseTests(RunningApplication program) : IClassFixture<RunningApplication>
 {
     [Theory]

@@ -91,6 +91,7 @@ public sealed class ClusterDiscoveryTests
     }
 
     [Fact]
+    [CiTier]
     public async Task Database_WithoutAResource_IsFoundByTheServiceThatHasItsName()
     {
         const string Selector = "selector: {redis.io/bdb-1: '1'}";

@@ -7,6 +7,7 @@ using Xunit;
 namespace DemoApp.Tests.Kubernetes.Federation;
 
 /// <summary>Somebody has labelled the database's Service by hand, as the manifest of the federated Service says.</summary>
+[CiTier]
 public sealed class FederationCommandsTests : IAsyncLifetime
 {
     private WatchedCluster cluster = null!;
@@ -74,6 +75,19 @@ public sealed class FederationCommandsTests : IAsyncLifetime
         var result = await new FederationCommands((isRaced ? raced : api).Calls).DeleteServiceAsync(dryRun: false, Ct);
 
         Assert.Equal(removal, $"{result}");
+    }
+
+    [Fact]
+    public async Task Export_IsDeletedOnce()
+    {
+        var exports = new FederationApi(FederationProduct.MultiClusterServices, ServiceExport.Group, "v1");
+        await cluster.DefineAsync(exports.Group, ServiceExport.Plural, "ServiceExport");
+        await Commands.ExportAsync(exports, Ct);
+
+        var first = await Commands.StopExportAsync(exports, dryRun: false, Ct);
+        var second = await Commands.StopExportAsync(exports, dryRun: false, Ct);
+
+        Assert.Equal((Removal.Done, Removal.NotThere), (first, second));
     }
 
     private Task<V1Service> CreateServiceAsync(string name, string label)

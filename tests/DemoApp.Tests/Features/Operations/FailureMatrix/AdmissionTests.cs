@@ -14,6 +14,7 @@ using static DemoApp.Tests.Features.Operations.FailureMatrix.TestLab;
 namespace DemoApp.Tests.Features.Operations.FailureMatrix;
 
 /// <summary>The engine refuses a request whose plan alone would allow it.</summary>
+[CiTier]
 public sealed class AdmissionTests : IAsyncLifetime
 {
     private static readonly RouteRequest Route = new("group", A);
@@ -42,7 +43,6 @@ public sealed class AdmissionTests : IAsyncLifetime
     }
 
     [Fact]
-    [CiTier]
     public async Task Key_ReturnsItsOperation_AndRefusesEveryOtherRequest()
     {
         var started = await lab.WaitAsync(lab.Replica.Engine.StartAsync(Route, Presenter, "key", Ct));
@@ -55,7 +55,6 @@ public sealed class AdmissionTests : IAsyncLifetime
     }
 
     [Fact]
-    [CiTier]
     public async Task Remedy_DuringAnEmergencyStop_StartsOnlyForAPerson()
     {
         await lab.Replica.Get<EmergencyStop>().SetAsync("presenter", null, Ct);
@@ -67,7 +66,6 @@ public sealed class AdmissionTests : IAsyncLifetime
     }
 
     [Fact]
-    [CiTier]
     public async Task Inverse_ExistsOnlyForAKnownOperation()
     {
         var route = await lab.RunAsync(Route);
@@ -77,7 +75,6 @@ public sealed class AdmissionTests : IAsyncLifetime
     }
 
     [Fact]
-    [CiTier]
     public async Task PodKill_ThatWouldLoseTheQuorumOnceItHasItsLease_IsRefused()
     {
         var (replica, node) = (lab.Replica, Assert.Single((await lab.Home.CoreV1.ListNodeAsync(cancellationToken: Ct)).Items));

@@ -15,6 +15,7 @@ using Xunit;
 namespace DemoApp.Tests.Features.Reports.Findings;
 
 /// <summary>The runs and the drills are scripted, so that a round has only the incident that a test states.</summary>
+[CiTier]
 public sealed class FindingRoundsTests(RunningApplication program) : IClassFixture<RunningApplication>, IAsyncLifetime
 {
     private const string Cluster = "demo-clustera";
@@ -39,7 +40,6 @@ public sealed class FindingRoundsTests(RunningApplication program) : IClassFixtu
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     [Fact]
-    [CiTier]
     public async Task Fault_WithoutARun_TakesFindings_AndIsTheAnswer()
     {
         var engine = program.Services.GetRequiredService<OperationEngine>();

@@ -14,6 +14,7 @@ using Xunit;
 namespace DemoApp.Tests.Features.Reports.Storage;
 
 /// <summary>A visitor reads the reports while the cause of an outage is hidden. The runs are scripted.</summary>
+[CiTier]
 public sealed class HiddenReportTests(RunningApplication program) : IClassFixture<RunningApplication>, IDisposable
 {
     private const string Healthy = "0 see a b, 2 see a b";

@@ -172,6 +172,7 @@ public sealed class ReportWriterTests(RunningApplication program) : IClassFixtur
     }
 
     [Fact]
+    [CiTier]
     public async Task Report_OfARunThatGoesOn_IsSaved_AlsoAfterTheClockWasSetBack()
     {
         var folder = Path.Combine(Path.GetDirectoryName(program.Kubeconfig)!, "set-back");

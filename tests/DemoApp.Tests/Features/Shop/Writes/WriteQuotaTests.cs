@@ -74,6 +74,24 @@ public abstract class WriteQuotaTests(Func<Task<IShopDatabase>> startDatabase)
     }
 
     [Fact]
+    [CiTier]
+    public async Task Attendee_WhoseAddressHasNoSecondUnit_IsRefusedAfter250Writes()
+    {
+        await using var redis = await startDatabase();
+        await using var host = await ShopHost.ServingAsync(redis.Port, ("Shop:Quota", "1"));
+        using var script = NewScript(host);
+        var cookie = $"cart={0:x32}";
+        var first = await PostAsync(script, cookie);
+
+        for (var writes = 2; writes < 250; writes++)
+        {
+            (await script.SendAsync(HttpMethod.Get, "/", null, ("Cookie", cookie))).Dispose();
+        }
+
+        Assert.Equal((HttpStatusCode.SeeOther, HttpStatusCode.TooManyRequests), (first, await PostAsync(script, cookie)));
+    }
+
+    [Fact]
     public async Task Marks_OfALongVisit_AreTrimmed_WhateverNumbersTheCookieSkips()
     {
         await using var redis = await startDatabase();
