@@ -2,6 +2,7 @@ using System.Net;
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Federation;
 using k8s;
+using Microsoft.Extensions.Logging.Abstractions;
 using Xunit;
 
 namespace DemoApp.Tests.Kubernetes;
@@ -169,6 +170,34 @@ public sealed class ClusterWatcherTests : IAsyncLifetime
         await cluster.Watchers.RediscoverAsync(Ct);
 
         Assert.Equal(found, Assert.Single(cluster.Watchers.Current[0].Federations!.Value));
+    }
+
+    [Fact]
+    [CiTier]
+    public async Task Change_ThatCannotBeProcessed_MarksTheSnapshotAsStale()
+    {
+        using var api = new ClusterApi(cluster.Config, TimeProvider.System);
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(Ct);
+        var (stale, hasThrown) = (new TaskCompletionSource<StaleResource>(TaskCreationOptions.RunContinuationsAsynchronously), false);
+        var watcher = new ClusterWatcher(api, TimeProvider.System, NullLogger.Instance, snapshot =>
+        {
+            if (snapshot is { IsListed: true, Connected: true } && !hasThrown)
+            {
+                hasThrown = true;
+                throw new InvalidOperationException();
+            }
+            if (hasThrown && snapshot.Stale is [var first, ..])
+            {
+                stale.TrySetResult(first);
+            }
+        });
+
+        var running = watcher.RunAsync(stop.Token);
+        var resource = await Until.EndedAsync("a stale resource", stale.Task, () => hasThrown);
+        await stop.CancelAsync();
+        await running.ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+
+        Assert.Equal("DemoApp failed to process a change; see its log", resource.Error);
     }
 
     private static string PodNames(ClusterSnapshot snapshot) => string.Join(' ', snapshot.Pods.Select(pod => pod.Name));

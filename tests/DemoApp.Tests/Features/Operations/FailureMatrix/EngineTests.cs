@@ -325,6 +325,16 @@ public sealed class EngineTests : IAsyncLifetime
         Assert.Equal(lines[^1], error.Message);
     }
 
+    [Theory]
+    [InlineData(3)]
+    [InlineData(5)]
+    public async Task Scale_ThatHasNotChangedTheSpec_RollsNothingBack(int nodes)
+    {
+        var patch = new ScaleRequest(A, nodes).Draft(lab.Replica.State).Steps[0];
+
+        Assert.Null(await patch.Rollback!(lab.Replica.Get<ObservedStates>().CreateContext(A), Ct));
+    }
+
     private static Task<HttpResponseMessage> Respond(HttpStatusCode status) =>
         Task.FromResult(new HttpResponseMessage(status) { Content = new StringContent("""{"message":"etcd is unavailable"}""") });
 
