@@ -6,7 +6,6 @@ using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Talk.Stories;
 using k8s;
-using k8s.Models;
 using Xunit;
 using static DemoApp.Tests.Features.Operations.FailureMatrix.Scenario;
 using static DemoApp.Tests.Features.Operations.FailureMatrix.TestLab;
@@ -77,9 +76,8 @@ public sealed class AdmissionTests : IAsyncLifetime
     [Fact]
     public async Task PodKill_ThatWouldLoseTheQuorumOnceItHasItsLease_IsRefused()
     {
-        var (replica, node) = (lab.Replica, Assert.Single((await lab.Home.CoreV1.ListNodeAsync(cancellationToken: Ct)).Items));
-        var cordon = new V1Patch(new { spec = new { unschedulable = true } }, V1Patch.PatchType.MergePatch);
-        await lab.Home.CoreV1.PatchNodeAsync(cordon, node.Name(), cancellationToken: Ct);
+        var replica = lab.Replica;
+        await lab.CordonAsync();
         replica.Intercept = async (cluster, request, body, send) =>
         {
             if (ApiCall.From(cluster, request, body, Phase.Admission) is { IsLease: true, IsWrite: true })

@@ -136,9 +136,7 @@ public sealed class EngineTests : IAsyncLifetime
     public async Task Cancellation_ThatTheStepsNoticeBeforeItIsPublished_IsRolledBackUnderTheSameLease()
     {
         var (log, runner) = (lab.Replica.Log, lab.Replica.Get<OperationRunner>());
-        var node = Assert.Single((await lab.Home.CoreV1.ListNodeAsync(cancellationToken: Ct)).Items);
-        var cordon = new V1Patch(new { spec = new { unschedulable = true } }, V1Patch.PatchType.MergePatch);
-        await lab.Home.CoreV1.PatchNodeAsync(cordon, node.Name(), cancellationToken: Ct);
+        await lab.CordonAsync();
         var id = (await lab.WaitAsync(lab.Replica.Engine.StartAsync(new BreakRequest([A]), Presenter, null, Ct))).Id;
         await lab.UntilAsync("pending pods", () => lab.Replica.State.Cluster(A).Pods.Any(pod => pod.Status == "Pending"));
         log.BeforeEnd = view =>
@@ -286,9 +284,7 @@ public sealed class EngineTests : IAsyncLifetime
     [Fact]
     public async Task Limit_ThatAnotherReplicaHasClosed_IsClosedForTheOwnerOfItsOperation()
     {
-        var node = Assert.Single((await lab.Home.CoreV1.ListNodeAsync(cancellationToken: Ct)).Items);
-        var cordon = new V1Patch(new { spec = new { unschedulable = true } }, V1Patch.PatchType.MergePatch);
-        await lab.Home.CoreV1.PatchNodeAsync(cordon, node.Name(), cancellationToken: Ct);
+        await lab.CordonAsync();
         var request = new BreakRequest([A], TimeLimit: "3600", Then: "repair");
         var view = await lab.WaitAsync(lab.Replica.Engine.StartAsync(request, Presenter, null, Ct));
 

@@ -179,6 +179,14 @@ internal sealed class TestLab : IAsyncDisposable
         }
     }
 
+    /// <summary>Keeps the home cluster's new pods pending, so that a break or a lost pod lasts.</summary>
+    public async Task CordonAsync()
+    {
+        var node = Assert.Single((await Home.CoreV1.ListNodeAsync(cancellationToken: Ct)).Items);
+        var cordon = new V1Patch(new { spec = new { unschedulable = true } }, V1Patch.PatchType.MergePatch);
+        await Home.CoreV1.PatchNodeAsync(cordon, node.Name(), cancellationToken: Ct);
+    }
+
     /// <summary>Returns the names of the Leases that name this holder.</summary>
     public async Task<string[]> LeasesOfAsync(string? holder) =>
     [
