@@ -14,12 +14,13 @@ using Xunit;
 
 namespace DemoApp.Tests.Features.Reports.Findings;
 
-/// <summary>The runs and the drills are scripted, so that a round has only the incident that a test states.</summary>
+/// <summary>Each test has its own lab, and scripted runs and drills, so that a round has only the incident that the test states.</summary>
 [CiTier]
-public sealed class FindingRoundsTests(RunningApplication program) : IClassFixture<RunningApplication>, IAsyncLifetime
+public sealed class FindingRoundsTests : IAsyncLifetime
 {
     private const string Cluster = "demo-clustera";
 
+    private readonly RunningApplication program = new();
     private readonly DrillStore drills = new(folder: null, NullLogger.Instance);
     private readonly OperationLog log = new();
 
@@ -27,17 +28,17 @@ public sealed class FindingRoundsTests(RunningApplication program) : IClassFixtu
     private FindingRounds rounds = null!;
     private FindingService findings = null!;
 
-    public ValueTask InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
+        await program.InitializeAsync();
         var options = new CauseOptions { Hidden = true };
         var story = new HiddenStory(options, log);
         runs = Create<RunBook>();
         rounds = Create<FindingRounds>(options, story, drills, runs);
         findings = Create<FindingService>(story, rounds, runs);
-        return ValueTask.CompletedTask;
     }
 
-    public ValueTask DisposeAsync() => ValueTask.CompletedTask;
+    public ValueTask DisposeAsync() => program.DisposeAsync();
 
     [Fact]
     public async Task Fault_WithoutARun_TakesFindings_AndIsTheAnswer()
