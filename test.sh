@@ -303,7 +303,9 @@ ci() {
 }
 
 all() {
-  export MANY_SEEDS=1
+  # The other tiers use seed 1, so a test that depends on another one fails here or there.
+  export MANY_SEEDS=1 ORDER_SEED=${ORDER_SEED:--1}
+  echo "The tests run in the order of ORDER_SEED=$ORDER_SEED."
   prepare full_tools
 
   # The other builds use the CPU that the tests leave idle.
