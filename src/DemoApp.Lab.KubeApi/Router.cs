@@ -47,7 +47,7 @@ internal sealed partial class Router(ApiCluster cluster, AccessControl access, I
         catch (Exception e) when (!http.Response.HasStarted)
         {
             Log.Failed(logger, e, http.Request.Method, http.Request.Path);
-            await http.WriteErrorAsync(new ApiError(500, "InternalError", $"Internal error occurred: {e.Message}"));
+            await http.WriteErrorAsync(ApiError.Internal(e.Message));
         }
     }
 

@@ -5,6 +5,7 @@ using DemoApp.Lab.Hosting.Data;
 using DemoApp.Lab.KubeApi;
 using DemoApp.Lab.KubeApi.Pods;
 using k8s;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Xunit;
 
@@ -18,7 +19,7 @@ internal sealed class RunningApi : IAsyncDisposable
     private readonly LabAuthority authority;
     private readonly KubeApiServer server;
 
-    private RunningApi(IPodExec? exec, IPodLogs? logs, IPodPorts? ports, int historyLength, bool furnished)
+    private RunningApi(IPodExec? exec, IPodLogs? logs, IPodPorts? ports, int historyLength, bool furnished, ILoggerFactory? loggers)
     {
         lab = LabDirectory.Open(new LabOptions { DataDirectory = directory.FullName });
         authority = LabAuthority.LoadOrCreate(lab, TimeProvider.System.GetUtcNow());
@@ -30,7 +31,7 @@ internal sealed class RunningApi : IAsyncDisposable
                 ViewerToken = authority.ViewerToken, ServiceAccountKey = authority.ServiceAccountKey, FurnishesNamespaces = furnished,
                 PodExec = exec, PodLogs = logs, PodPorts = ports, HistoryLength = historyLength,
             },
-            TimeProvider.System, NullLoggerFactory.Instance);
+            TimeProvider.System, loggers ?? NullLoggerFactory.Instance);
     }
 
     public Uri Address => server.Address;
@@ -43,9 +44,9 @@ internal sealed class RunningApi : IAsyncDisposable
 
     /// <param name="furnished">Whether namespaces come with what a controller manager puts into them.</param>
     public static async Task<RunningApi> StartAsync(IPodExec? exec = null, IPodLogs? logs = null, IPodPorts? ports = null,
-        int historyLength = 20, bool furnished = false)
+        int historyLength = 20, bool furnished = false, ILoggerFactory? loggers = null)
     {
-        var api = new RunningApi(exec, logs, ports, historyLength, furnished);
+        var api = new RunningApi(exec, logs, ports, historyLength, furnished, loggers);
         await api.server.StartAsync(TestContext.Current.CancellationToken);
         var anywhere = new IPEndPoint(IPAddress.Loopback, 1);
         var cluster = new LabClusterAddress("demo-clustera", api.Address, anywhere, anywhere, new($"https://{anywhere}"));

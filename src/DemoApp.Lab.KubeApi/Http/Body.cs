@@ -21,7 +21,7 @@ public static class Body
     {
         using var buffer = new MemoryStream();
         var chunk = new byte[16 * 1024];
-        for (int read; (read = await request.Body.ReadAsync(chunk, ct)) > 0;)
+        for (int read; (read = await ReadAsync(request, chunk, ct)) > 0;)
         {
             buffer.Write(chunk, 0, read);
             if (buffer.Length > Largest)
@@ -30,6 +30,20 @@ public static class Body
             }
         }
         return buffer.ToArray();
+    }
+
+    /// <exception cref="ApiError">500, as from kube-apiserver, if the client breaks off its body or frames it wrongly.</exception>
+    private static async Task<int> ReadAsync(HttpRequest request, byte[] chunk, CancellationToken ct)
+    {
+        try
+        {
+            return await request.Body.ReadAsync(chunk, ct);
+        }
+        catch (IOException e)
+        {
+            // Kestrel may fail the read before it cancels RequestAborted, and the router would then log a failure of the server.
+            throw ApiError.Internal(e.Message);
+        }
     }
 
     /// <summary>A protobuf body; null for an empty one.</summary>

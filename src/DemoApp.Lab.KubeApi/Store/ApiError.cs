@@ -88,6 +88,8 @@ internal sealed class ApiError(int code, string? reason, string message, JsonObj
 
     public static ApiError BadRequest(string message) => new(400, "BadRequest", message);
 
+    public static ApiError Internal(string cause) => new(500, "InternalError", $"Internal error occurred: {cause}");
+
     /// <summary>400 for an object that cannot be read as one of the type that was asked for.</summary>
     /// <param name="kind">What the object says it is; null: of that type.</param>
     public static ApiError CannotRead(ResourceType type, string why, string? kind = null, string? version = null) =>

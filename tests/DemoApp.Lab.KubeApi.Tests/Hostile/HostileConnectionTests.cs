@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using DemoApp.Lab.Tests.Database;
 using Xunit;
 
 namespace DemoApp.Lab.Tests.KubeApi.Hostile;
@@ -8,6 +9,7 @@ namespace DemoApp.Lab.Tests.KubeApi.Hostile;
 public sealed class HostileConnectionTests : IAsyncLifetime
 {
     private const string Post = "POST /api/v1/namespaces/default/configmaps HTTP/1.1\r\nHost: lab\r\nContent-Type: application/json\r\n";
+    private readonly LogLines log = new();
     private RunningApi api = null!;
     private HttpClient http = null!;
 
@@ -15,7 +17,7 @@ public sealed class HostileConnectionTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        api = await RunningApi.StartAsync();
+        api = await RunningApi.StartAsync(loggers: log);
         http = api.Http();
     }
 
@@ -24,6 +26,7 @@ public sealed class HostileConnectionTests : IAsyncLifetime
         await http.StillAnswersAsync();
         http.Dispose();
         await api.DisposeAsync();
+        log.Dispose();
     }
 
     [Fact]
@@ -87,12 +90,13 @@ public sealed class HostileConnectionTests : IAsyncLifetime
 
     /// <summary>kube-apiserver 1.34 answers 500 too.</summary>
     [Fact]
-    public async Task Body_WithABadChunk_Gets500()
+    public async Task Body_WithABadChunk_Gets500_AndIsNotLoggedAsTheServersFailure()
     {
         using var connection = await RawConnection.OpenAsync(api);
         await connection.WriteAsync(
             $"{Post}Authorization: Bearer {api.Token}\r\nTransfer-Encoding: chunked\r\nContent-Length: 4\r\n\r\nzz\r\n");
         Assert.Equal(500, (await connection.AnswerAsync()).Code);
+        Assert.Empty(log.With("configmaps failed"));
     }
 
     [Fact]
