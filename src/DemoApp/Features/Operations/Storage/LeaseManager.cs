@@ -12,7 +12,8 @@ namespace DemoApp.Features.Operations.Storage;
 /// excludes only this replica's other operations.
 /// </summary>
 internal sealed partial class LeaseManager(
-    ClusterWatchers clusters, ClusterApis apis, OperationOptions options, TimeProvider time, ILogger<LeaseManager> logger)
+    ClusterWatchers clusters, ClusterApis apis, OperationOptions options, IHostApplicationLifetime lifetime, TimeProvider time,
+    ILogger<LeaseManager> logger)
 {
     /// <summary>Is held while a break is admitted, so that two replicas cannot each break the cluster that the other counts on.</summary>
     public const string BreakLease = "demoapp-break";
@@ -266,13 +267,13 @@ internal sealed partial class LeaseManager(
         }
     }
 
-    /// <summary>Gives up once the Lease has expired, or another claim of this replica has taken charge of it.</summary>
+    /// <summary>Gives up once the Lease has expired, another claim has taken charge of it, or this replica has stopped.</summary>
     private async Task RetryReleaseAsync(LeaseHold hold)
     {
         var started = time.GetTimestamp();
         while (time.GetElapsedTime(started) < options.Lease)
         {
-            await Task.Delay(options.Renewal, time);
+            await Task.Delay(options.Renewal, time, lifetime.ApplicationStopped);
             if (claimed.ContainsKey(hold.Name) || await TryReleaseAsync(hold))
             {
                 return;

@@ -7,8 +7,11 @@ using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Talk.Stories;
 using DemoApp.Kubernetes;
+using DemoApp.Lab.Tests.Database;
 using k8s;
 using k8s.Models;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 using Xunit;
 using static DemoApp.Tests.Features.Operations.FailureMatrix.Scenario;
 using static DemoApp.Tests.Features.Operations.FailureMatrix.TestLab;
@@ -146,6 +149,23 @@ public sealed class TakeoverTests : IAsyncLifetime
 
         isFailing = false;
         Assert.Equal(OperationStatus.Succeeded, (await WaitForEndAsync(id)).Status);
+    }
+
+    [Fact]
+    public async Task Release_ThatHasFailed_IsNotRetriedOnceTheReplicaHasStopped()
+    {
+        using var log = new LogLines();
+        var leases = ActivatorUtilities.CreateInstance<LeaseManager>(lab.Replica.Get<IServiceProvider>(), new Logger<LeaseManager>(log));
+        var (claim, _) = await leases.TryClaimAsync("id", ["demoapp-story"]);
+        var holder = lab.Replica.Holder;
+        lab.Replica.Kill();
+        await claim!.DisposeAsync();
+
+        await lab.RestartAsync();
+        await lab.AdvanceAsync(Lease);
+
+        Assert.Equal(["demoapp-story"], await lab.LeasesOfAsync(holder));
+        Assert.Equal("", $"{log}");
     }
 
     /// <summary>Kills the replica before its first change arrives, and starts another. The Leases expire once the clock moves.</summary>
