@@ -12,6 +12,7 @@ internal sealed class ChildProcess : IAsyncDisposable
     private static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(3);
 
     private readonly Process process = new();
+    private readonly Lock exitGate = new();
     private readonly OutputTail output = new();
     private readonly Task reading;
     private readonly TimeProvider time;
@@ -46,7 +47,17 @@ internal sealed class ChildProcess : IAsyncDisposable
     public string? Secret { get; init; }
 
     /// <summary>Null while it runs.</summary>
-    public int? ExitCode => process.HasExited ? process.ExitCode : null;
+    public int? ExitCode
+    {
+        get
+        {
+            // Process notes an exit before it stores the code, so a second thread could read 0 in between.
+            lock (exitGate)
+            {
+                return process.HasExited ? process.ExitCode : null;
+            }
+        }
+    }
 
     /// <summary>Returns the ids of the process and its descendants; none on Windows.</summary>
     public HashSet<int> FindFamily() => OperatingSystem.IsWindows() ? [] : ProcessFamily.FindRunning([process.Id], adoptsOrphans);
@@ -57,7 +68,7 @@ internal sealed class ChildProcess : IAsyncDisposable
 
     public async Task<string[]> ReadOutputAsync()
     {
-        if (process.HasExited)
+        if (ExitCode is not null)
         {
             // The last lines may still be in the pipe, and a child may keep the pipe open for good.
             await Task.WhenAny(reading, Task.Delay(TimeSpan.FromSeconds(1), time));

@@ -34,8 +34,10 @@ internal sealed class PluginProcess(KubeconfigPlugin source, string folder, Kube
         {
             process.StandardInput.Close();
             var output = process.StandardOutput.ReadToEndAsync(either.Token);
-            var error = ReadErrorsAsync(process, OnPrompt, either.Token);
-            await process.WaitForExitAsync(either.Token);
+            // Only this method asks the Process about its exit. If two threads ask, one of them may read an exit code of 0.
+            var exit = process.WaitForExitAsync(either.Token);
+            var error = ReadErrorsAsync(process.StandardError, exit, OnPrompt, either.Token);
+            await exit;
             if (process.ExitCode != 0)
             {
                 var message = (await error).Trim().ReplaceLineEndings(" ");
@@ -66,18 +68,18 @@ internal sealed class PluginProcess(KubeconfigPlugin source, string folder, Kube
         }
     }
 
-    private async Task<string> ReadErrorsAsync(Process process, Action<string> onPrompt, CancellationToken ct)
+    private async Task<string> ReadErrorsAsync(StreamReader errors, Task exit, Action<string> onPrompt, CancellationToken ct)
     {
         List<string> lines = [];
-        while (await process.StandardError.ReadLineAsync(ct) is { } line)
+        while (await errors.ReadLineAsync(ct) is { } line)
         {
             if (lines.Count == 0)
             {
                 // A plugin that exits within this delay has written an error, not a prompt.
-                await process.WaitForExitAsync(ct).WaitAsync(PromptDelay, time, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                await exit.WaitAsync(PromptDelay, time, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
             lines.Add(line);
-            if (!ct.IsCancellationRequested && !process.HasExited)
+            if (!ct.IsCancellationRequested && !exit.IsCompleted)
             {
                 onPrompt(line);
             }
