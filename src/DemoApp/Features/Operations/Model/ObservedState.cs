@@ -81,10 +81,14 @@ internal sealed record ObservedState(
     public bool IsOutOfMemory(string cluster) =>
         Health(cluster) is { IsOutOfMemory: true } || (Route(cluster).IsOutOfMemory && Answers(cluster));
 
-    /// <summary>Returns whether the cluster's state is current: its API server is connected and its database has been probed.</summary>
+    /// <summary>
+    /// Returns whether the cluster's state is current: its API server is connected, its database has been probed, and its shop has taken
+    /// its first route.
+    /// </summary>
     public bool IsSeen(string cluster) =>
         Cluster(cluster) is { Connected: true, IsListed: true, Route: not null }
-        && Health(cluster) is { Status: not TestdbStatus.Unknown, TunnelError: null };
+        && Health(cluster) is { Status: not TestdbStatus.Unknown, TunnelError: null }
+        && !Route(cluster).AwaitsFirstRoute;
 
     /// <summary>Returns whether the cluster's local database serves requests.</summary>
     public bool Serves(string cluster) => Health(cluster)?.Status == TestdbStatus.Serving;
@@ -113,6 +117,9 @@ internal sealed record ObservedState(
 /// <param name="Answers">Whether the current service responds, whichever cluster's database is behind it.</param>
 internal sealed record SiteRoute(string Site, string Service, ImmutableArray<string> Known, bool Answers = true)
 {
+    /// <inheritdoc cref="TestdbSite.AwaitsFirstRoute"/>
+    public bool AwaitsFirstRoute { get; init; }
+
     /// <summary>The status of the current service.</summary>
     public TestdbStatus Status { get; init; }
 

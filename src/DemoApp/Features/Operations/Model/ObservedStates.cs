@@ -80,8 +80,11 @@ internal sealed class ObservedStates(
     {
         var config = site.Config;
         var twins = sites.All.Where(other => other != site && other.Config.Access.IsSameServer(config.Access));
+        // This is read before the route, so that the default route never passes for the stored one.
+        var awaitsFirstRoute = site.AwaitsFirstRoute;
         return new(config.Name, site.Route.Service, site.Services, site.Health.Status == TestdbStatus.Serving)
         {
+            AwaitsFirstRoute = awaitsFirstRoute,
             Status = site.Health.Status,
             IsOutOfMemory = site.Health.IsOutOfMemory,
             Settings = config.Settings,
