@@ -165,8 +165,9 @@ run_in_turn() { # as run, but a run that falls silent goes on in the background,
   while kill -0 "$job" 2>/dev/null && [ ! -e "$results/$1.silent" ]; do sleep 0.2; done
 }
 
-unit_tests() { # in two queues of about the same length, because one project at a time leaves a third of the CPU idle
-  { run_in_turn "${units[0]}"; run_in_turn "${units[1]}"; } &
+unit_tests() { # in two queues, because one project at a time leaves a third of the CPU idle
+  # The application's tests mostly wait for real servers and timeouts, so two of them share a core.
+  { run_in_turn "${units[0]}" -maxThreads 2x; run_in_turn "${units[1]}"; } &
   local queue=$! project
   for project in "${units[@]:2}"; do run_in_turn "$project"; done
   javascript
