@@ -9,11 +9,29 @@ internal static class Layout
     private static readonly string FaultFinder =
         File.ReadAllText(Path.Combine(Repository.Root, "tests", "DemoApp.EndToEnd", "Pages", "layout-faults.js"));
 
+    /// <summary>Returns once the page has adapted: its resize observers run in the next frame, and they redraw in the one after.</summary>
+    public static async Task ResizeAsync(this IPage page, int width, int height)
+    {
+        await page.SetViewportSizeAsync(width, height);
+        // An intersection observer reports after a real frame, whereas requestAnimationFrame follows a test's fake clock.
+        await page.ReadAsync<object?>("""
+            async () => {
+              for (let frame = 0; frame < 2; frame++) {
+                const { promise, resolve } = Promise.withResolvers();
+                const observer = new IntersectionObserver(resolve);
+                observer.observe(document.documentElement);
+                await promise;
+                observer.disconnect();
+              }
+            }
+            """);
+    }
+
     /// <summary>Nothing is cut off at the side, and nothing has to be scrolled to sideways.</summary>
     public static async Task<string?> TooWideAsync(this IPage page, string where, int width, int height)
     {
         var before = page.ViewportSize!;
-        await page.SetViewportSizeAsync(width, height);
+        await page.ResizeAsync(width, height);
         var found = await page.ReadAsync<string?>("""
             () => {
               const root = document.documentElement;

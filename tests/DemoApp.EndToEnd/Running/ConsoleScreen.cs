@@ -1,3 +1,4 @@
+using DemoApp.EndToEnd.Pages;
 using Microsoft.Playwright;
 using Xunit;
 using static Microsoft.Playwright.Assertions;
@@ -52,7 +53,7 @@ internal static class ConsoleScreen
     public static async Task AssertFitsLaptopAsync(this IPage console)
     {
         var before = console.ViewportSize!;
-        await console.SetViewportSizeAsync(1440, 900);
+        await console.ResizeAsync(1440, 900);
         Assert.Equal("", await console.EvaluateAsync<string>(Overflowing));
         await console.SetViewportSizeAsync(before.Width, before.Height);
     }
