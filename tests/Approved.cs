@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using Xunit;
 
-namespace DemoApp.Tests.Running;
+namespace DemoApp.Testing;
 
 /// <summary>Compares a text with a committed file. With <c>REWRITE_TRANSCRIPTS=1</c> it rewrites the file instead.</summary>
 internal static class Approved
