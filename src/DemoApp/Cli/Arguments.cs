@@ -5,17 +5,14 @@ using DemoApp.Platform.Settings;
 namespace DemoApp.Cli;
 
 /// <summary>
-/// Separates the settings from the words that System.CommandLine parses. The library cannot do this: a setting may have any name, and its
-/// value may be the next word, even one that looks like a command.
+/// Separates the settings from the words that System.CommandLine parses. The library cannot do this: it refuses <c>--A:B=/x</c>, and a
+/// setting's value may be the next word, even one that looks like a command.
 /// </summary>
 /// <param name="Words">Commands, their arguments, and known options.</param>
-/// <param name="Settings">In the configuration's forms: <c>--A:B=3</c>, <c>--A:B 3</c>, <c>/A:B=3</c>, <c>/A:B 3</c> or <c>A:B=3</c>.</param>
-/// <param name="Unknown">A message for each option that is neither known nor a setting with a value.</param>
-internal sealed record Arguments(List<string> Words, List<string> Settings, List<string> Unknown)
+/// <param name="Settings">In the configuration's forms: <c>--A:B=3</c> or <c>--A:B 3</c>.</param>
+/// <param name="Errors">A message for each word that is not understood. None repeats a value, which may be a secret.</param>
+internal sealed record Arguments(List<string> Words, List<string> Settings, List<string> Errors)
 {
-    /// <summary>A message for each known option that lacks its value, and each URL that lacks its option.</summary>
-    public List<string> Errors { get; } = [];
-
     public static Arguments Split(IReadOnlyList<string> args, IList<Option> known, IReadOnlyList<Setting> settings)
     {
         string[] options = [.. known.SelectMany(option => option.Aliases.Prepend(option.Name))];
@@ -25,9 +22,6 @@ internal sealed record Arguments(List<string> Words, List<string> Settings, List
             var word = args[i];
             var next = args.ElementAtOrDefault(i + 1);
             var parts = word.Split('=', 2);
-            var isLongOption = word is ['-', '-', ..];
-            var hasDash = word is ['-', ..];
-            var hasSlash = word is ['/', ..];
             if (known.FirstOrDefault(option => option.Name.Equals(parts[0], StringComparison.OrdinalIgnoreCase)) is Option<string[]> flag)
             {
                 var takesNext = parts.Length == 1 && next is [not '-', ..];
@@ -37,30 +31,33 @@ internal sealed record Arguments(List<string> Words, List<string> Settings, List
             {
                 split.Errors.Add("A URL needs its flag: write --redis URL. It is not repeated here, because it may contain a password.");
             }
-            // After the command manifests, "/tmp/a=b" is a folder.
-            else if (options.Contains(word) || (split.Words.Contains(ManifestsCommand.CommandName) && !hasDash))
+            else if (options.Contains(word))
             {
                 split.Words.Add(word);
             }
-            else if (word.Contains('=') && (isLongOption || !hasDash))
+            else if (!word.StartsWith('-') && !split.IsSettingWithoutDashes(word))
+            {
+                split.Words.Add(word);
+            }
+            else if (!word.StartsWith("--", StringComparison.Ordinal))
+            {
+                split.Errors.Add(DescribeUnknown(parts[0], options, settings));
+            }
+            else if (parts.Length == 2)
             {
                 split.Settings.Add(word);
             }
-            else if (!hasDash && !hasSlash)
-            {
-                split.Words.Add(word);
-            }
-            else if (isLongOption && IsFlagSetting(word[2..], settings) && !IsFlagValue(next))
-            {
-                split.Settings.Add($"{word}=true");
-            }
-            else if ((isLongOption || hasSlash) && IsSettingValue(next, options))
+            else if (IsSettingValue(next, options))
             {
                 split.Settings.AddRange(word, args[++i]);
             }
+            else if (IsFlagSetting(word[2..], settings))
+            {
+                split.Settings.Add($"{word}=true");
+            }
             else
             {
-                split.Unknown.Add(DescribeUnknown(word, options, [.. settings.Select(setting => setting.Name)]));
+                split.Errors.Add(DescribeUnknown(word, options, settings));
             }
         }
         return split;
@@ -82,15 +79,18 @@ internal sealed record Arguments(List<string> Words, List<string> Settings, List
     private static bool IsFlagSetting(string name, IReadOnlyList<Setting> settings) =>
         settings.Any(setting => setting.IsFlag && setting.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
 
-    private static bool IsSettingValue(string? next, string[] options) => next is not (null or ['-', '-', ..]) && !options.Contains(next);
+    /// <summary>After the command manifests, "/tmp/a=b" is a folder.</summary>
+    private bool IsSettingWithoutDashes(string word) =>
+        !Words.Contains(ManifestsCommand.CommandName) && (word.Contains('=') || word.StartsWith('/'));
 
     /// <summary>Any plain word counts, so that <c>--Lab:Reset no</c> is an error and deletes nothing.</summary>
-    private static bool IsFlagValue(string? next) => next is not (null or ['-' or '/', ..]) && !next.Contains('=');
+    private static bool IsSettingValue(string? next, string[] options) => next is not (null or ['-', '-', ..]) && !options.Contains(next);
 
-    private static string DescribeUnknown(string word, IEnumerable<string> options, string[] settings)
+    private static string DescribeUnknown(string word, IEnumerable<string> options, IReadOnlyList<Setting> known)
     {
         var name = word.TrimStart('-', '/');
-        if (settings.Contains(name, StringComparer.OrdinalIgnoreCase))
+        string[] settings = [.. known.Select(setting => setting.Name)];
+        if (word == $"--{name}" && settings.Contains(name, StringComparer.OrdinalIgnoreCase))
         {
             return $"{word} has no value. Write --{name}=VALUE.";
         }

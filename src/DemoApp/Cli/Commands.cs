@@ -62,7 +62,6 @@ internal static class Commands
             {
                 return PrintVersion(result);
             }
-            arguments.Unknown.ForEach(message => result.InvocationConfiguration.Error.WriteLine($"Ignored: {message}"));
             return await ServeAsync(new(folders, arguments.Settings, result.GetValue(room)));
         });
 
@@ -77,21 +76,16 @@ internal static class Commands
         var command = parsed.CommandResult.Command;
         AllowOnlyWith(force, manifests);
         AllowOnlyWith(list, drill);
-        List<string> errors = [.. arguments.Errors, .. arguments.Unknown];
-        var commandError = DescribeUnknownCommand(root, arguments.Words, parsed, unknownCommand);
-        if (commandError is not null)
+        if (DescribeUnknownCommand(root, arguments.Words, parsed, unknownCommand) is { } commandError)
         {
-            errors.Insert(0, commandError);
+            arguments.Errors.Insert(0, commandError);
         }
 
-        var startsDemo = command == root && !parsed.GetValue(version) && commandError is null;
-        // Unknown options do not stop the demo's start, because the first release started with them.
-        var canRun = startsDemo ? arguments.Errors.Count == 0 : errors.Count == 0;
-        if (canRun || parsed.GetResult(help) is not null)
+        if (arguments.Errors.Count == 0 || parsed.GetResult(help) is not null)
         {
             return parsed.InvokeAsync(invocation);
         }
-        return Task.FromResult(parsed.Fail(errors));
+        return Task.FromResult(parsed.Fail(arguments.Errors));
 
         async Task<int> ServeAsync(StartOptions start)
         {
@@ -103,7 +97,7 @@ internal static class Commands
         {
             if (parsed.GetValue(option) && command != owner)
             {
-                arguments.Unknown.Add($"{option.Name} only works with the {owner.Name} command.");
+                arguments.Errors.Add($"{option.Name} only works with the {owner.Name} command.");
             }
         }
     }

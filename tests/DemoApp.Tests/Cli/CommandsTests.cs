@@ -10,11 +10,8 @@ public sealed class CommandsTests
     [InlineData]
     [InlineData("--Urls=http://localhost:5000")]
     [InlineData("--Urls", "http://localhost:5000")]
-    [InlineData("/Lab:Clusters=3")]
-    [InlineData("/Lab:Clusters", "3")]
-    [InlineData("Lab:Clusters=3")]
     [InlineData("--Lab:Kubeconfig", "/tmp/kind")]
-    [InlineData("--Lab:DataDirectory", "manifests", "Lab:Pace=2")]
+    [InlineData("--Lab:DataDirectory", "manifests", "--Lab:Pace=2")]
     [InlineData("--Presenter:Passcode", "@not-a-file")]
     public async Task Start_WithSettingsInAnyForm_HandsThemOn(params string[] words)
     {
@@ -28,7 +25,6 @@ public sealed class CommandsTests
     [Theory]
     [InlineData("--Lab:Reset=true", "--Lab:Reset")]
     [InlineData("--story:hidden=true --Lab:Pace=2", "--story:hidden", "--Lab:Pace=2")]
-    [InlineData("--Lab:Bootstrap=true Lab:Pace=2", "--Lab:Bootstrap", "Lab:Pace=2")]
     [InlineData("--Lab:Reset=true", "--Lab:Reset", "--room")]
     [InlineData("--Lab:Reset false", "--Lab:Reset", "false")]
     [InlineData("--Lab:Reset no", "--Lab:Reset", "no")]
@@ -38,15 +34,6 @@ public sealed class CommandsTests
 
         Assert.Equal(settings, string.Join(' ', run.Start!.Settings));
         Assert.Empty(run.Errors);
-    }
-
-    [Fact]
-    public async Task Room_BesideASetting_TakesNoValueFromIt()
-    {
-        var run = await CommandRun.RunAsync("--room", "Lab:Clusters=3", "--room");
-
-        Assert.True(run.Start!.Room);
-        Assert.Equal(["Lab:Clusters=3"], run.Start.Settings);
     }
 
     [Theory]
@@ -83,19 +70,20 @@ public sealed class CommandsTests
         Assert.Equal([message], run.Errors);
     }
 
-    /// <summary>The first release started with such options.</summary>
     [Theory]
     [InlineData("--rom is neither an option nor a setting. Did you mean --room?", "--rom")]
     [InlineData("--hlep is neither an option nor a setting. Did you mean --help?", "--hlep")]
     [InlineData("--Lab:Rest is neither an option nor a setting. Did you mean --Lab:Reset?", "--Lab:Rest")]
     [InlineData("--Lab:Pace has no value. Write --Lab:Pace=VALUE.", "--Lab:Pace", "--Urls=http://127.0.0.1:0")]
-    [InlineData("-p=80 is neither an option nor a setting. See demoapp --help.", "-p=80")]
+    [InlineData("-p is neither an option nor a setting. See demoapp --help.", "-p=80")]
+    [InlineData("Lab:Pace is neither an option nor a setting. Did you mean --Lab:Pace?", "Lab:Pace=2", "--Lab:Reset")]
+    [InlineData("/Lab:Pace is neither an option nor a setting. Did you mean --Lab:Pace?", "check", "/Lab:Pace=2")]
     [InlineData("--force only works with the manifests command.", "--force")]
-    public async Task Start_WithAnUnknownOption_NamesAndIgnoresIt(string message, params string[] words)
+    public async Task Start_WithAnUnknownOption_NamesItAndStartsNothing(string message, params string[] words)
     {
         var run = await CommandRun.RunAsync(words);
 
-        Assert.NotNull(run.Start);
-        Assert.Equal([$"Ignored: {message}"], run.Errors);
+        Assert.Equal((1, null), (run.ExitCode, run.Start));
+        Assert.Equal([message], run.Errors);
     }
 }

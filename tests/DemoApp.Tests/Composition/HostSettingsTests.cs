@@ -14,13 +14,13 @@ namespace DemoApp.Tests.Composition;
 public sealed class HostSettingsTests
 {
     [Theory]
-    [InlineData("Urls Lab:Pace Shop:Batches Shop:Queue Testdb:Deadline", "Lab:Pace=fast")]
+    [InlineData("Urls Lab:Pace Shop:Queue Shop:Orders Testdb:Deadline", "Lab:Pace=fast")]
     [InlineData(
-        "Urls Shop:Batches Shop:Queue Testdb:Deadline Clusters:0:Testdb Clusters:0:Kubeconfig", "Clusters:0:Name=a", "Clusters:0:Kubeconfig=none")]
+        "Urls Shop:Queue Shop:Orders Testdb:Deadline Clusters:0:Testdb Clusters:0:Kubeconfig", "Clusters:0:Name=a", "Clusters:0:Kubeconfig=none")]
     public void Validate_ErrorsInSeveralSections_NamesEachOnce(string keys, params string[] settings)
     {
         var builder = WebApplication.CreateEmptyBuilder(
-            new() { Args = ["Urls=nowhere", "Shop:Batches=many", "Shop:Queue=0", "Testdb:Deadline=soon", .. settings] });
+            new() { Args = ["Urls=nowhere", "Shop:Orders=many", "Shop:Queue=0", "Testdb:Deadline=soon", .. settings] });
         builder.Services.AddShop(builder.Configuration).AddTestdb(builder.Configuration).AddClusters(builder.Configuration);
 
         var error = Assert.Throws<OptionsValidationException>(() => builder.ValidateSettings(willListen: true));

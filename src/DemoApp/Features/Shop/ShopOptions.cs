@@ -6,14 +6,6 @@ namespace DemoApp.Features.Shop;
 /// <summary>Section <c>Shop</c>: limits the work in progress per site, and what a client may store. Beyond that: 429.</summary>
 internal sealed record ShopOptions
 {
-    /// <summary>Has no effect. Earlier releases merged requests into batches, and their settings files may still name it.</summary>
-    [Range(1, 4096)]
-    public int BatchSize { get; init; } = 256;
-
-    /// <inheritdoc cref="BatchSize"/>
-    [Range(1, 64)]
-    public int Batches { get; init; } = 16;
-
     /// <summary>How many requests may wait for Redis at once. With a timeout of 1 s, the default allows 1,000 a second.</summary>
     [Range(1, 100_000)]
     public int Queue { get; init; } = 1024;

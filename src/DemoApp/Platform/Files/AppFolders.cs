@@ -37,13 +37,12 @@ internal sealed record AppFolders(string Root, bool IsCheckout, string User)
 
     /// <summary>
     /// Resolves a relative path against a checkout's root, or else the current folder. If nothing exists there, it tries the other of the
-    /// two, and the project's folder, which was the working directory of "dotnet run" in the first release. A leading <c>~</c> is the
-    /// home folder, unless the path exists below a folder named <c>~</c>, where earlier releases put their data.
+    /// two. A leading <c>~</c> is the home folder, unless the path exists below a folder named <c>~</c>, which may hold stored data.
     /// </summary>
     public string GetFullPath(string path)
     {
         var current = Directory.GetCurrentDirectory();
-        string[] places = IsCheckout ? [Root, current, Path.Combine(Root, "src", Name)] : [current, Root];
+        string[] places = IsCheckout ? [Root, current] : [current, Root];
         return places.Select(place => Path.GetFullPath(path, place)).FirstOrDefault(Path.Exists)
             ?? Path.GetFullPath(ExpandHome(path), places[0]);
     }

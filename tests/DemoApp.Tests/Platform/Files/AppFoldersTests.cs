@@ -48,16 +48,6 @@ public sealed class AppFoldersTests : IDisposable
         Assert.Equal(Path.Combine(Root, "own.pem"), settings["Kestrel:Certificates:Default:Path"]);
     }
 
-    /// <summary>The first release ran there, and looked for these files where it ran.</summary>
-    [Fact]
-    public void Files_BesideTheProject_AreFoundInACheckout()
-    {
-        var password = Path.Combine(Make("program/src/DemoApp"), "password");
-        File.WriteAllText(password, "");
-
-        Assert.Equal(password, Complete(Checkout, "Clusters:0:TestdbPasswordFile=password")["Clusters:0:TestdbPasswordFile"]);
-    }
-
     [Fact]
     public void Paths_OfAnInstalledProgram_StartInTheCurrentFolder_ButForWhatLiesBesideIt()
     {

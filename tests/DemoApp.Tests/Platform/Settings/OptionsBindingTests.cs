@@ -21,7 +21,7 @@ public sealed class OptionsBindingTests
 {
     [Theory]
     [InlineData("Shop:Queue", "many", "a whole number from 1 to 100000")]
-    [InlineData("Shop:Batches", "65", "a whole number from 1 to 64")]
+    [InlineData("Shop:Orders", "4097", "a whole number from 1 to 4096")]
     [InlineData("Shop:Orders", "99999999999", "a whole number from 1 to 4096")]
     [InlineData("Audience:Refresh", "-1", "a whole number of seconds from 0 (never) to 3600")]
     [InlineData("Audience:LostAfter", "00:00:00", "a time up to 24h, such as 2m")]
