@@ -169,5 +169,10 @@ internal enum Intent
     Repair,
     Heal,
     Reset,
+
+    /// <summary>Plays the whole outage, as the story does.</summary>
     Present,
+
+    /// <summary>Plays a failure to learn from, as a lesson or a drill does.</summary>
+    Exercise,
 }
