@@ -38,6 +38,8 @@ internal sealed class StrategyComparison : IAsyncDisposable
 
     public DateTimeOffset StartedAt { get; private set; }
 
+    public TimeSpan Elapsed => time.GetElapsedTime(began);
+
     /// <summary>When a request was first sent while the database was down, since the counts were reset.</summary>
     public DateTimeOffset? OutageSince { get; private set; }
 
@@ -66,7 +68,7 @@ internal sealed class StrategyComparison : IAsyncDisposable
         using var timer = new PeriodicTimer(MinInterval, time);
         while (await timer.WaitForNextTickAsync(ct))
         {
-            var slowdown = Math.Clamp(time.GetElapsedTime(began) / SlowsDownAfter, 1, MaxInterval / MinInterval);
+            var slowdown = Math.Clamp(Elapsed / SlowsDownAfter, 1, MaxInterval / MinInterval);
             timer.Period = MinInterval * slowdown;
             TrackOutage(testdb, history);
             foreach (var lane in lanes)
@@ -93,7 +95,7 @@ internal sealed class StrategyComparison : IAsyncDisposable
 
     private async Task SendAsync(Lane lane, OutageRecord? outage, CancellationToken ct)
     {
-        var (record, offset, sentAt) = (lane.Record, time.GetElapsedTime(began), time.GetUtcNow());
+        var (record, offset, sentAt) = (lane.Record, Elapsed, time.GetUtcNow());
         if (!lane.Slots.Wait(0, CancellationToken.None))
         {
             record.Add(offset, TimeSpan.Zero, $"{MaxPending} requests are already waiting");

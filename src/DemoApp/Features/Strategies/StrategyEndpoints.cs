@@ -25,15 +25,16 @@ internal static class StrategyEndpoints
             return TypedResults.Ok(lab.View);
         }).RevealsCause().WithSummary(
             "Returns the current or last comparison of the three routes and the client's defaults under the same light traffic.");
-        group.MapPost("/{site}", Start).RequireAuthorization(Presenter.Policy).ProducesProblem(404)
+        group.MapPost("/{site}", StartAsync).RequireAuthorization(Presenter.Policy).ProducesProblem(404)
             .WithSummary("Starts a comparison for a site, and ends the current one. A break starts one automatically.");
         // For a bare return value, the generated handler would prepare its JSON contract at startup.
-        group.MapDelete("/", (StrategyLab lab) => TypedResults.Ok(lab.EndAll())).RequireAuthorization(Presenter.Policy)
-            .WithSummary("Ends the current comparison.");
+        group.MapDelete("/", async (StrategyLab lab, CancellationToken ct) => TypedResults.Ok(await lab.EndAllAsync(ct)))
+            .RequireAuthorization(Presenter.Policy).WithSummary("Ends the current comparison.");
     }
 
-    private static Results<Ok<StrategiesView>, ProblemHttpResult> Start(string site, StrategyLab lab, TestdbSites sites) =>
+    private static async Task<Results<Ok<StrategiesView>, ProblemHttpResult>> StartAsync(
+        string site, StrategyLab lab, TestdbSites sites, CancellationToken ct) =>
         sites.Find(site) is { } found
-            ? TypedResults.Ok(lab.Begin(found.Config))
+            ? TypedResults.Ok(await lab.BeginAsync(found.Config, ct))
             : TypedResults.Problem(sites.DescribeUnknown(site), statusCode: 404, title: "No such site");
 }

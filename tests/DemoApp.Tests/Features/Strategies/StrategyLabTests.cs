@@ -28,7 +28,7 @@ public sealed class StrategyLabTests(RunningApplication program) : IClassFixture
         var lab = program.Services.GetRequiredService<StrategyLab>();
         using var request = new Activity("request").Start();
 
-        lab.Begin(program.Services.GetRequiredService<TestdbOptions>().Sites[0]);
+        await lab.BeginAsync(program.Services.GetRequiredService<TestdbOptions>().Sites[0], TestContext.Current.CancellationToken);
         await Until.SeenAsync("a request that succeeds", () => Task.FromResult(lab.View.Strategies[0]), own => own.Requests > own.Failed);
 
         Assert.DoesNotContain(spans, span => span.TraceId == request.TraceId);
