@@ -25,7 +25,15 @@ internal sealed partial class ClusterFollower(
     private static readonly TimeSpan LabTimeout = TimeSpan.FromSeconds(60);
 
     private readonly TaskCompletionSource routesRead = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private volatile bool followsRoutes;
+    private volatile Phase phase = Phase.AwaitingLab;
+
+    private enum Phase
+    {
+        /// <summary>The sites get their addresses, and hold their requests back for a route.</summary>
+        AwaitingLab,
+
+        FollowingRoutes,
+    }
 
     public Task StartAsync(CancellationToken cancellationToken)
     {
@@ -56,7 +64,13 @@ internal sealed partial class ClusterFollower(
             using var timeout = new LinkedTimeout(LabTimeout, time, lifetime.ApplicationStopping);
             await Task.WhenAll(lab.Ready, routesRead.Task).WaitAsync(timeout.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
-        followsRoutes = true;
+
+        BeginFollowingRoutes();
+    }
+
+    private void BeginFollowingRoutes()
+    {
+        phase = Phase.FollowingRoutes;
         foreach (var site in sites.All)
         {
             site.StartRouteTimeout();
@@ -75,19 +89,9 @@ internal sealed partial class ClusterFollower(
     private void Carry(ClusterSnapshot cluster)
     {
         var site = sites.Find(cluster.Name)!;
-        // Whoever needs a port-forward cannot reach the pods' addresses.
-        if (!site.Config.Settings.UsesPortForward)
-        {
-            var federated = cluster.Federated?.Select(endpoint => endpoint.Address) ?? [];
-            probes.Follow(cluster.Name, [.. cluster.Endpoints.Concat(federated).Distinct()]);
-        }
-
-        // A missing endpoint can be the cause that a drill asks for.
-        site.Describer.CountEndpoints = route => hidden.IsOn ? null : cluster.CountEndpoints(route);
+        CarryEndpoints(cluster, site);
         DeriveFederatedAddresses(options.Sites, clusters.Current);
-        var awaitsAddress =
-            site.Config.CanDeriveFederated && cluster is { Route: TestdbRoute.Federated, Federations: null, IsListed: false };
-        if (followsRoutes && !awaitsAddress)
+        if (phase == Phase.FollowingRoutes && !AwaitsFederatedAddress(cluster, site))
         {
             CarryRoute(cluster, site);
         }
@@ -97,6 +101,22 @@ internal sealed partial class ClusterFollower(
         }
         site.ProbeNow();
     }
+
+    private void CarryEndpoints(ClusterSnapshot cluster, TestdbSite site)
+    {
+        // Whoever needs a port-forward cannot reach the pods' addresses.
+        if (!site.Config.Settings.UsesPortForward)
+        {
+            var federated = cluster.Federated?.Select(endpoint => endpoint.Address) ?? [];
+            probes.Follow(cluster.Name, [.. cluster.Endpoints.Concat(federated).Distinct()]);
+        }
+
+        // A missing endpoint can be the cause that a drill asks for.
+        site.Describer.CountEndpoints = route => hidden.IsOn ? null : cluster.CountEndpoints(route);
+    }
+
+    private static bool AwaitsFederatedAddress(ClusterSnapshot cluster, TestdbSite site) =>
+        site.Config.CanDeriveFederated && cluster is { Route: TestdbRoute.Federated, Federations: null, IsListed: false };
 
     /// <summary>The product depends on all clusters, so a change in one may change the address in another.</summary>
     internal static void DeriveFederatedAddresses(IEnumerable<SiteConfig> sites, ImmutableArray<ClusterSnapshot> clusters)

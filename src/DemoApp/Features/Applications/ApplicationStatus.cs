@@ -43,7 +43,9 @@ internal sealed record ApplicationStatus(
 
     private long? Commands { get; init; }
 
-    private (int Now, int BeforeOutage) Errors { get; init; }
+    private int Errors { get; init; }
+
+    private int ErrorsBeforeOutage { get; init; }
 
     /// <summary>Marks all applications as disconnected, because the database does not respond.</summary>
     public static ImmutableArray<ApplicationStatus> Lost(ImmutableArray<ApplicationStatus> before, SiteOutage? outage, DateTimeOffset now) =>
@@ -115,28 +117,39 @@ internal sealed record ApplicationStatus(
     {
         var isPresent = connections.Length > 0 || info?.Idle < MaxIdle;
         var next = isPresent ? AsPresent(connections, info, now) : AsGone(now);
-        if (info is { Active: { } active, Idle: { } idle })
-        {
-            next = next with { Activity = new(now - active, now - idle) };
-        }
-        var errors = info?.Errors ?? Errors.Now;
+        next = next.WithCounters(info, now);
         if (siteOutage is null)
         {
-            return next with { Errors = (errors, 0) };
+            return next with { ErrorsBeforeOutage = 0 };
         }
 
-        var isNewOutage = siteOutage.BeganAt != Outage?.Site.BeganAt;
-        var errorsBefore = isNewOutage ? Errors.Now : Errors.BeforeOutage;
-        var outage = Outage;
-        if (isNewOutage && (WasPresentAt(siteOutage.BeganAt) || WentUnanswered(info, statistics)))
+        if (!IsAffectedBy(siteOutage))
         {
-            outage = ApplicationOutage.Begin(siteOutage, CommandsPerSecond);
+            // These come from the previous poll, because this one may already show the outage.
+            var isAffected = WasPresentAt(siteOutage.BeganAt) || WentUnanswered(info, statistics);
+            next = next with { ErrorsBeforeOutage = Errors };
+            next = isAffected ? next.BeginOutage(siteOutage, CommandsPerSecond) : next;
         }
-        if (outage is not null && outage.Site.BeganAt == siteOutage.BeganAt)
-        {
-            outage = outage.With(siteOutage, GetReconnectDelay(connections, siteOutage, now), info, statistics, errorsBefore);
-        }
-        return next with { Errors = (errors, errorsBefore), Outage = outage };
+
+        return next.IsAffectedBy(siteOutage) ? next.ContinueOutage(siteOutage, connections, info, statistics, now) : next;
+    }
+
+    private bool IsAffectedBy(SiteOutage siteOutage) => Outage?.Site.BeganAt == siteOutage.BeganAt;
+
+    private ApplicationStatus WithCounters(ApplicationInfo? info, DateTimeOffset now) => this with
+    {
+        Activity = info is { Active: { } active, Idle: { } idle } ? new(now - active, now - idle) : Activity,
+        Errors = info?.Errors ?? Errors,
+    };
+
+    private ApplicationStatus BeginOutage(SiteOutage siteOutage, double? rateBefore) =>
+        this with { Outage = ApplicationOutage.Begin(siteOutage, rateBefore) };
+
+    private ApplicationStatus ContinueOutage(
+        SiteOutage siteOutage, ClientListEntry[] connections, ApplicationInfo? info, OutageStatistics statistics, DateTimeOffset now)
+    {
+        var reconnectDelay = GetReconnectDelay(connections, siteOutage, now);
+        return this with { Outage = Outage!.With(siteOutage, reconnectDelay, info, statistics, ErrorsBeforeOutage) };
     }
 
     /// <summary>An application that has not reconnected since its last outage counts as present.</summary>

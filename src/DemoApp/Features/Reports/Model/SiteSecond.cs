@@ -61,6 +61,9 @@ internal readonly record struct Visit(int? Status, float? Ms, TestdbStatus Datab
 /// <param name="ClosedAt">Its true end, because the timer does not tick on whole seconds. It is null in a restored second.</param>
 internal readonly record struct Second(long At, ImmutableArray<SiteSecond> Sites, DateTimeOffset? ClosedAt = null)
 {
+    /// <summary>Whether it was read from a report after a restart, instead of being recorded by this process.</summary>
+    public bool IsRestored => ClosedAt is null;
+
     /// <summary>Whether the built-in visitor got an error in any site.</summary>
     public bool IsShopFailing => Sites.Any(site => site.Visit.Status >= 500);
 }

@@ -36,7 +36,7 @@ internal sealed class SecondLog
             {
                 seconds.RemoveAt(seconds.Count - 1);
                 // The requests of a restored second are in another replica's share.
-                if (newest.ClosedAt is not null && newest.At - second.At <= MaxDrift)
+                if (!newest.IsRestored && newest.At - second.At <= MaxDrift)
                 {
                     second = second with { Sites = [.. second.Sites.Zip(newest.Sites, (site, other) => site.WithRequestsOf(other))] };
                 }
