@@ -12,7 +12,7 @@ internal sealed class DrillRunner(
     /// <summary>One check a second; more in a faster lab.</summary>
     private TimeSpan CheckInterval => TimeSpan.FromSeconds(Math.Clamp(states.Current.Pace, 0.1, 1));
 
-    private string OperationId => log.Current.First(view => view is { Kind: DrillKind, IsRunning: true }).Id;
+    private string OperationId => log.Current.First(operation => operation is { Kind: DrillKind, IsRunning: true }).Id;
 
     private DrillRecord Current
     {

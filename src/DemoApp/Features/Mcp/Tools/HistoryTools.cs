@@ -48,10 +48,10 @@ internal sealed class HistoryTools(OperationLog operations, OperationRegistry re
         var started = time.GetTimestamp();
         while (true)
         {
-            var view = operations.Find(id) ?? throw new OperationRefusedException(OperationRefusal.Unknown(id));
-            if (!view.IsRunning || time.GetElapsedTime(started) >= timeout)
+            var operation = operations.Find(id) ?? throw new OperationRefusedException(OperationRefusal.Unknown(id));
+            if (!operation.IsRunning || time.GetElapsedTime(started) >= timeout)
             {
-                return OperationResponse.From(view);
+                return OperationResponse.From(operation);
             }
             await Task.Delay(PollInterval, time, ct);
         }

@@ -30,8 +30,8 @@ internal sealed class OperationTools(OperationEngine engine)
     [Description("Skips the remaining steps of a running operation. Clusters finish what they have started.")]
     public async Task<OperationResponse> CancelAsync(
         [Description("The operation's id.")] string id, ClaimsPrincipal user, CancellationToken ct) =>
-        await engine.CancelAsync(id, ToCaller(user).Name, ct) is { } view
-            ? OperationResponse.From(view) : throw new OperationRefusedException(OperationRefusal.Unknown(id));
+        await engine.CancelAsync(id, ToCaller(user).Name, ct) is { } operation
+            ? OperationResponse.From(operation) : throw new OperationRefusedException(OperationRefusal.Unknown(id));
 
     [McpServerTool(Name = "undo_operation", Title = "Undo an operation",
         ReadOnly = false, Destructive = true, Idempotent = false, OpenWorld = false)]

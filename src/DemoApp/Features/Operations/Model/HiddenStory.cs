@@ -9,7 +9,7 @@ namespace DemoApp.Features.Operations.Model;
 /// </summary>
 internal sealed class HiddenStory(CauseOptions options, OperationLog operations)
 {
-    public bool IsDrilling => operations.Current.Any(view => view is { IsRunning: true, Subject: OperationSubject.Drill });
+    public bool IsDrilling => operations.Current.Any(operation => operation is { IsRunning: true, Subject: OperationSubject.Drill });
 
     public bool IsOn => options.Hidden || IsDrilling;
 

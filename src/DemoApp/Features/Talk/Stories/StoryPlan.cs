@@ -80,7 +80,7 @@ internal static class StoryPlan
     }
 
     private static ImmutableArray<StoryTime> LastTimes(ObservedState world) =>
-        world.AllOperations.FirstOrDefault(view => view.Story is { Took.Length: > 1 })?.Story?.Took ?? [];
+        world.AllOperations.FirstOrDefault(operation => operation.Story is { Took.Length: > 1 })?.Story?.Took ?? [];
 
     private static bool IsMeasured(Act act, ObservedState world) => LastTimes(world).Any(time => time.Act == act);
 
