@@ -1,10 +1,11 @@
 using System.Net;
+using System.Text.RegularExpressions;
 using DemoApp.Bench.Running;
 
 namespace DemoApp.Bench.Load;
 
 /// <summary>One attendee's browser on plain HTTP, with its own connection and cookies. Any error fails the measurement.</summary>
-internal sealed class Phone : IDisposable
+internal sealed partial class Phone : IDisposable
 {
     private readonly HttpClient http;
 
@@ -20,17 +21,19 @@ internal sealed class Phone : IDisposable
     public async Task<int> RefreshAsync(CancellationToken ct) => (await http.GetByteArrayAsync("/", ct)).Length;
 
     /// <summary>Sends a form as DemoApp's script does, and then gets the page. The other shops ignore the header, and redirect.</summary>
-    public async Task TapAsync(string action, string product, CancellationToken ct)
+    public Task TapAsync(string action, string product, CancellationToken ct) => SendAsync(SteadyLoad.CartForm(action, product), ct);
+
+    private async Task SendAsync(FormUrlEncodedContent form, CancellationToken ct)
     {
         using var request = new HttpRequestMessage(HttpMethod.Post, $"/sites/{Servers.Site}/cart")
         {
-            Content = SteadyLoad.CartForm(action, product),
+            Content = form,
             Headers = { { "Prefer", "return=representation" } },
         };
         using var response = await http.SendAsync(request, ct);
         if ((int)response.StatusCode >= 400)
         {
-            throw new HttpRequestException($"{http.BaseAddress} answered {(int)response.StatusCode} to '{action}'.");
+            throw new HttpRequestException($"{http.BaseAddress} answered {(int)response.StatusCode} to a form.");
         }
         await RefreshAsync(ct);
     }
@@ -49,9 +52,15 @@ internal sealed class Phone : IDisposable
         for (var order = 0; order < 5; order++)
         {
             await TapAsync("set", "mug", ct);
-            await TapAsync("order", "", ct);
+            using var request = new HttpRequestMessage(HttpMethod.Get, "/") { Headers = { { "Accept-Encoding", "identity" } } };
+            using var page = await http.SendAsync(request, ct);
+            var version = CartVersion().Match(await page.Content.ReadAsStringAsync(ct)).Groups[1].Value;
+            await SendAsync(new([new("action", "order"), new("cart", version)]), ct);
         }
     }
 
     public void Dispose() => http.Dispose();
+
+    [GeneratedRegex("name=\"cart\" value=\"(\\w+)\"")]
+    private static partial Regex CartVersion();
 }

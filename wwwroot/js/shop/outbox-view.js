@@ -42,11 +42,7 @@ export function fieldsOf(form) {
 function openOutbox() {
   try {
     localStorage.setItem("writable", "yes");
-    const opened = createOutbox(localStorage, Date.now);
-    // A tab of release 0.5 kept its taps here, and reloads into this version after an upgrade.
-    for (const tap of JSON.parse(sessionStorage.getItem("outbox") ?? "{}").taps ?? []) opened.add(tap);
-    sessionStorage.removeItem("outbox");
-    return opened;
+    return createOutbox(localStorage, Date.now);
   } catch {
     return null;
   }

@@ -49,9 +49,10 @@ public abstract partial class RepeatedWritesTests(Func<Task<IShopDatabase>> star
         await using var redis = await startDatabase();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         await host.PostAsync("/sites/site-a/cart", ("action", "add"), ("product", "mug"), ("quantity", "2"));
-        var first = await host.PostAsync("/sites/site-a/cart", ("action", "order"), ("request", "o1"));
+        var shown = await host.ShownVersionAsync();
+        var first = await host.OrderAsync(shown);
         await host.PostAsync("/sites/site-a/cart", ("action", "add"), ("product", "bell"));
-        var again = await host.PostAsync("/sites/site-a/cart", ("action", "order"), ("request", "o1"));
+        var again = await host.OrderAsync(shown);
         Assert.Equal(first.StatusCode, again.StatusCode);
         Assert.EndsWith("&repeat#cart", $"{again.Headers.Location}", StringComparison.Ordinal);
         var shop = await host.ShopAsync();
@@ -65,11 +66,12 @@ public abstract partial class RepeatedWritesTests(Func<Task<IShopDatabase>> star
         await using var redis = await startDatabase();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         await host.PostAsync("/sites/site-a/cart", ("action", "add"), ("product", "mug"));
-        await host.PostAsync("/sites/site-a/cart", ("action", "order"), ("request", "o1"));
+        var shown = await host.ShownVersionAsync();
+        await host.OrderAsync(shown);
         using var testdb = await redis.ConnectAsync();
         var placed = Assert.Single(await testdb.GetDatabase().SortedSetRangeByRankWithScoresAsync(ShopKeys.Orders));
         await testdb.GetDatabase().KeyDeleteAsync(ShopKeys.Orders);
-        await host.PostAsync("/sites/site-a/cart", ("action", "order"), ("request", "o1"));
+        await host.OrderAsync(shown);
         Assert.Equal(placed, Assert.Single(await testdb.GetDatabase().SortedSetRangeByRankWithScoresAsync(ShopKeys.Orders)));
     }
 
@@ -79,8 +81,8 @@ public abstract partial class RepeatedWritesTests(Func<Task<IShopDatabase>> star
         await using var redis = await startDatabase();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         await host.PostAsync("/sites/site-a/cart", ("action", "add"), ("product", "mug"));
-        await Task.WhenAll(Enumerable.Range(0, 20)
-            .Select(_ => host.PostAsync("/sites/site-a/cart", ("action", "order"), ("request", "o1"))));
+        var shown = await host.ShownVersionAsync();
+        await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => host.OrderAsync(shown)));
         var shop = await host.ShopAsync();
         Assert.Equal(14, Assert.Single(shop.GetProperty("orders").EnumerateArray()).GetProperty("total").GetInt32());
         Assert.Equal(0, shop.GetProperty("cart").GetProperty("quantity").GetInt32());
@@ -199,8 +201,21 @@ public abstract partial class RepeatedWritesTests(Func<Task<IShopDatabase>> star
         var number = Assert.Single((await host.ShopAsync()).GetProperty("cancelledOrders").EnumerateArray());
         Assert.Contains($"Order <code>{number}</code> was cancelled", (await host.GetAsync("/")).Body, StringComparison.Ordinal);
 
-        await host.PostAsync("/sites/site-a/cart", ("action", "order"));
+        await host.OrderAsync();
         Assert.DoesNotContain("was cancelled", (await host.GetAsync("/")).Body, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Order_WithoutTheCartsVersion_IsA422_AndOrdersNothing()
+    {
+        await using var redis = await startDatabase();
+        await using var host = await ShopHost.ServingAsync(redis.Port);
+        await host.PostAsync("/sites/site-a/cart", ("product", "mug"));
+
+        var refused = await host.PostAsync("/sites/site-a/cart", ("action", "order"), ("request", "o1"));
+
+        Assert.Equal(HttpStatusCode.UnprocessableEntity, refused.StatusCode);
+        Assert.Equal(1, (await host.ShopAsync()).GetProperty("cart").GetProperty("quantity").GetInt32());
     }
 
     [Fact]
@@ -209,15 +224,15 @@ public abstract partial class RepeatedWritesTests(Func<Task<IShopDatabase>> star
         await using var redis = await startDatabase();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         await host.PostAsync("/sites/site-a/cart", ("product", "mug"));
-        var shown = VersionField().Match((await host.GetAsync("/")).Body).Groups[1].Value;
+        var shown = await host.ShownVersionAsync();
         await host.PostAsync("/sites/site-a/cart", ("product", "camera"));
 
-        var refused = await host.PostAsync("/sites/site-a/cart", ("action", "order"), ("cart", shown));
+        var refused = await host.OrderAsync(shown);
 
         var page = (await host.GetAsync(refused.Headers.Location!.OriginalString.Split('#')[0])).Body;
         Assert.Contains("Not ordered", page, StringComparison.Ordinal);
         Assert.Empty((await host.ShopAsync()).GetProperty("orders").EnumerateArray());
-        await host.PostAsync("/sites/site-a/cart", ("action", "order"), ("cart", VersionField().Match(page).Groups[1].Value));
+        await host.OrderAsync(ShopHost.VersionOn(page));
         Assert.Equal(103, Assert.Single((await host.ShopAsync()).GetProperty("orders").EnumerateArray()).GetProperty("total").GetInt32());
     }
 
@@ -228,11 +243,11 @@ public abstract partial class RepeatedWritesTests(Func<Task<IShopDatabase>> star
         await using var host = await ShopHost.ServingAsync(redis.Port);
         await host.PostAsync("/sites/site-a/cart", ("product", "mug"), ("quantity", "99"));
         var full = (await host.GetAsync("/")).Body;
-        var shown = VersionField().Match(full).Groups[1].Value;
-        await host.PostAsync("/sites/site-a/cart", ("action", "order"), ("cart", shown));
+        var shown = ShopHost.VersionOn(full);
+        await host.OrderAsync(shown);
         await host.PostAsync("/sites/site-a/cart", ("product", "camera"));
 
-        var repeated = await host.PostAsync("/sites/site-a/cart", ("action", "order"), ("cart", shown));
+        var repeated = await host.OrderAsync(shown);
 
         var page = (await host.GetAsync(repeated.Headers.Location!.OriginalString.Split('#')[0])).Body;
         Assert.Contains("99, the most that a cart holds", full, StringComparison.Ordinal);
@@ -247,8 +262,9 @@ public abstract partial class RepeatedWritesTests(Func<Task<IShopDatabase>> star
         using var testdb = await redis.ConnectAsync();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         await host.PostAsync("/sites/site-a/cart", ("product", "mug"));
+        var shown = await host.ShownVersionAsync();
         await testdb.GetDatabase().StringSetAsync(ShopKeys.Orders, "no sorted set");
-        Assert.Equal(HttpStatusCode.InternalServerError, (await host.PostAsync("/sites/site-a/cart", ("action", "order"))).StatusCode);
+        Assert.Equal(HttpStatusCode.InternalServerError, (await host.OrderAsync(shown)).StatusCode);
         await testdb.GetDatabase().KeyDeleteAsync(ShopKeys.Orders);
 
         await host.ShopAsync();
@@ -266,7 +282,7 @@ public abstract partial class RepeatedWritesTests(Func<Task<IShopDatabase>> star
         await host.GetAsync("/");
         await host.GetAsync("/sites/site-b");
         await host.PostAsync("/sites/site-b/cart", ("action", "add"), ("product", "mug"));
-        await host.PostAsync("/sites/site-b/cart", ("action", "order"));
+        await host.OrderAsync(site: "site-b");
         var keys = testdb.GetServers()[0].Keys().ToList();
         Assert.Equal(5, keys.Count);
         foreach (var key in keys)
@@ -305,9 +321,6 @@ public abstract partial class RepeatedWritesTests(Func<Task<IShopDatabase>> star
 
     [GeneratedRegex("name=\"request\" value=\"([0-9a-f]{16})\"")]
     private static partial Regex RequestField();
-
-    [GeneratedRegex("name=\"cart\" value=\"(\\w+)\"")]
-    private static partial Regex VersionField();
 
     public sealed class OnTestdb() : RepeatedWritesTests(TestdbServer.StartAsync);
 

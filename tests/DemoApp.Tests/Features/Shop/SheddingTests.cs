@@ -30,8 +30,9 @@ public sealed class SheddingTests
         using var redis = new RedisServer();
         await using var host = await StartAsync(redis, ("Shop:Orders", "1"));
         await host.PostAsync("/sites/site-a/cart", ("product", "mug"));
+        var shown = await host.ShownVersionAsync();
         redis.Freeze();
-        var orders = Enumerable.Range(0, 2).Select(_ => host.PostAsync("/sites/site-a/cart", ("action", "order"))).ToList();
+        var orders = Enumerable.Range(0, 2).Select(_ => host.OrderAsync(shown)).ToList();
         var first = await await Task.WhenAny(orders);
         var page = host.GetAsync("/");
         redis.Thaw();

@@ -75,8 +75,9 @@ public abstract class ShopAgainstRedisTests(Func<Task<IShopDatabase>> startDatab
         Assert.Equal(HttpStatusCode.UnprocessableEntity, (await host.PostAsync("/sites/site-a/cart", ("product", "<b>"))).StatusCode);
         Assert.Equal(2 * 14 + 3 * 18, (await host.ShopAsync()).GetProperty("cart").GetProperty("total").GetInt32());
         await host.PostAsync("/sites/site-a/cart", ("action", "remove"), ("product", "mug"));
-        await host.PostAsync("/sites/site-a/cart", ("action", "order"));
-        await host.PostAsync("/sites/site-a/cart", ("action", "order"));
+        var shown = await host.ShownVersionAsync();
+        await host.OrderAsync(shown);
+        await host.OrderAsync(shown);
         var shop = await host.ShopAsync();
         Assert.Equal(0, shop.GetProperty("cart").GetProperty("quantity").GetInt32());
         Assert.Equal(54, Assert.Single(shop.GetProperty("orders").EnumerateArray()).GetProperty("total").GetInt32());
@@ -92,7 +93,7 @@ public abstract class ShopAgainstRedisTests(Func<Task<IShopDatabase>> startDatab
         await using var host = await ShopHost.ServingAsync(redis.Port);
 
         await host.PostAsync("/sites/site-a/cart", ("product", "mug"));
-        await host.PostAsync("/sites/site-a/cart", ("action", "order"));
+        await host.OrderAsync();
 
         var kept = await testdb.GetDatabase().SortedSetRangeByRankWithScoresAsync(ShopKeys.Orders);
         Assert.Equal((1000, earlier[1]), (kept.Length, kept[0]));

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using DemoApp.Features.Applications;
 using DemoApp.Features.Audience;
 using DemoApp.Features.Shop;
@@ -17,7 +18,7 @@ using Xunit;
 namespace DemoApp.Tests.Features.Shop;
 
 /// <summary>The shop, testdb and the failures on Kestrel, with nothing else of the application.</summary>
-internal sealed class ShopHost : IAsyncDisposable
+internal sealed partial class ShopHost : IAsyncDisposable
 {
     private readonly WebApplication app;
     private readonly SocketsHttpHandler handler = new() { AllowAutoRedirect = false };
@@ -107,11 +108,23 @@ internal sealed class ShopHost : IAsyncDisposable
         new FormUrlEncodedContent(form.Select(f => KeyValuePair.Create(f.Key, f.Value))),
         TestContext.Current.CancellationToken);
 
+    /// <summary>Loads the page, and returns the cart's version from its order form.</summary>
+    public async Task<string> ShownVersionAsync(string site = "site-a") => VersionOn((await GetAsync($"/sites/{site}")).Body);
+
+    /// <param name="version">Without it, the page is loaded first.</param>
+    public async Task<HttpResponseMessage> OrderAsync(string? version = null, string site = "site-a") =>
+        await PostAsync($"/sites/{site}/cart", ("action", "order"), ("cart", version ?? await ShownVersionAsync(site)));
+
+    public static string VersionOn(string page) => VersionField().Match(page).Groups[1].Value;
+
     public async ValueTask DisposeAsync()
     {
         Client.Dispose();
         await app.DisposeAsync();
     }
+
+    [GeneratedRegex("name=\"cart\" value=\"(\\w+)\"")]
+    private static partial Regex VersionField();
 
     private sealed class ShiftedClock : TimeProvider
     {

@@ -23,9 +23,9 @@ public sealed class WholeShopTests
         await host.GetAsync("/sites/site-b");
         await TapAsync(host, "site-a", "action=add&product=mug&quantity=2");
         await TapAsync(host, "site-a", "action=add&product=bell&quantity=3");
-        var first = await TapAsync(host, "site-b", "action=order");
+        var first = await TapAsync(host, "site-b", $"action=order&cart={await host.ShownVersionAsync()}");
         await TapAsync(host, "site-a", "action=add&product=camera&quantity=9");
-        var second = await TapAsync(host, "site-a", "action=order");
+        var second = await TapAsync(host, "site-a", $"action=order&cart={await host.ShownVersionAsync()}");
         await TapAsync(host, "site-a", "action=add&product=cactus&quantity=7");
         await TapAsync(host, "site-a", "action=add&product=lamp&quantity=4");
         await host.GetAsync("/sites/site-a");
@@ -37,7 +37,7 @@ public sealed class WholeShopTests
             $$"""
             {
               "site": "site-a",
-              "visits": { "total": 3, "sites": [{ "cluster": "site-a", "visits": 2 }, { "cluster": "site-b", "visits": 1 }] },
+              "visits": { "total": 5, "sites": [{ "cluster": "site-a", "visits": 4 }, { "cluster": "site-b", "visits": 1 }] },
               "cart": {
                 "lines": [
                   { "product": "lamp", "name": "Leader Lamp", "quantity": 4, "price": 192 },
@@ -48,9 +48,9 @@ public sealed class WholeShopTests
                 { "number": "{{second.Order}}", "site": "site-a", "quantity": 9, "total": 801 },
                 { "number": "{{first.Order}}", "site": "site-b", "quantity": 5, "total": 82 }],
               "writes": {
-                "acknowledged": 9, "here": 9, "notHere": 0, "late": 0, "lost": 0,
+                "acknowledged": 11, "here": 11, "notHere": 0, "late": 0, "lost": 0,
                 "sites": [
-                  { "cluster": "site-a", "acknowledged": 8, "here": 8, "notHere": 0, "late": 0, "lost": 0, "notHereSince": null },
+                  { "cluster": "site-a", "acknowledged": 10, "here": 10, "notHere": 0, "late": 0, "lost": 0, "notHereSince": null },
                   { "cluster": "site-b", "acknowledged": 1, "here": 1, "notHere": 0, "late": 0, "lost": 0, "notHereSince": null }]
               },
               "servedBy": { "cluster": "site-a", "service": "testdb", "endpoint": "127.0.0.1:{{redis.Port}}" },
@@ -90,7 +90,7 @@ public sealed class WholeShopTests
         await host.GetAsync("/");
         (string Form, CartOutcome Outcome)[] taps =
         [
-            ("action=order", new("emptyCart", Done: false, "Not ordered: your cart is empty.")),
+            ($"action=order&cart={CartLog.Read([]).Version}", new("emptyCart", Done: false, "Not ordered: your cart is empty.")),
             ("action=add&product=mug", new("added", Done: true, "Majority Mug added.")),
             ("action=add&product=mug&quantity=4", new("added", Done: true, "4 × Majority Mug added.")),
             ("action=set&product=bell&quantity=99", new("set", Done: true, "Election Bell: now 99.")),

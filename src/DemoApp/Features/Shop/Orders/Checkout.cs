@@ -15,25 +15,23 @@ internal readonly record struct CheckoutResult(CartOutcome Outcome, bool IsWritt
 /// </summary>
 internal sealed class Checkout(CartMaintenance maintenance, TimeProvider time)
 {
-    /// <param name="shownVersion">Null for a form of an earlier release, which orders whatever is in the cart.</param>
-    public async Task<CheckoutResult> PlaceAsync(
-        TestdbSite site, AttendeeWrite write, string requestId, string? shownVersion, CancellationToken cancellationToken)
+    /// <param name="version">The <see cref="CartLog.Version"/> that the page showed.</param>
+    public async Task<CheckoutResult> PlaceAsync(TestdbSite site, AttendeeWrite write, string version, CancellationToken cancellationToken)
     {
         var fields = await site.CallAsync((database, _) => database.HashGetAllAsync(write.CartKey), isOrder: true, cancellationToken);
         var log = CartLog.Read(fields);
         write.Session.Observe(log);
 
-        var request = shownVersion ?? requestId;
-        var id = CartEntry.IdOfOrder(request);
+        var id = CartEntry.IdOfOrder(version);
         var order = log.PlacedOrders.FirstOrDefault(placed => placed.Id == id);
         var isRepeat = log.Contains(id);
         if (order is null)
         {
             if (isRepeat)
             {
-                return Judge(log, write.Id, request, isRepeat);
+                return Judge(log, write.Id, version, isRepeat);
             }
-            if (shownVersion is not null && shownVersion != log.Version)
+            if (version != log.Version)
             {
                 return new(CartOutcome.CartChanged, ChangedTo: log.Version);
             }
@@ -41,7 +39,7 @@ internal sealed class Checkout(CartMaintenance maintenance, TimeProvider time)
             {
                 return new(CartOutcome.EmptyCart);
             }
-            order = CartEntry.ForOrder(request, log, site.Config.Name, write.Session.NextTime(time.GetUtcNow()));
+            order = CartEntry.ForOrder(version, log, site.Config.Name, write.Session.NextTime(time.GetUtcNow()));
         }
 
         // The order is decided outside of the pipeline, so every attempt writes the same.
@@ -49,19 +47,19 @@ internal sealed class Checkout(CartMaintenance maintenance, TimeProvider time)
         write.History.AddChange(new(write.Number, order.At));
         log = CartLog.Read(fields);
         maintenance.AfterRead(site, write, log);
-        return Judge(log, write.Id, request, isRepeat) with { IsWritten = true };
+        return Judge(log, write.Id, version, isRepeat) with { IsWritten = true };
     }
 
     /// <param name="log">The cart, which contains the order.</param>
-    private static CheckoutResult Judge(CartLog log, string cartId, string request, bool isRepeat)
+    private static CheckoutResult Judge(CartLog log, string cartId, string version, bool isRepeat)
     {
-        if (log.Cancellations.Contains(request))
+        if (log.Cancellations.Contains(version))
         {
             return new(CartOutcome.Cancelled);
         }
         return isRepeat && log.Cart.Quantity > 0
             ? new(CartOutcome.AlreadyOrdered, ChangedTo: log.Version)
-            : new(CartOutcome.Ordered(Order.NumberOf(cartId, request)));
+            : new(CartOutcome.Ordered(Order.NumberOf(cartId, version)));
     }
 
     private static async Task<HashEntry[]> WriteAsync(IDatabase database, AttendeeWrite write, CartEntry order)

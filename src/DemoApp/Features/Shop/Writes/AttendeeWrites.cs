@@ -11,14 +11,8 @@ namespace DemoApp.Features.Shop.Writes;
 /// <summary>Numbers each write of an attendee, acknowledges it once testdb has replied, and reports which writes a database has.</summary>
 internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, TestdbOptions testdb, TimeProvider time)
 {
-    /// <summary>After this long without a cookie of an older release, no such release is taken to run beside this one.</summary>
-    private static readonly TimeSpan OlderReleaseTimeout = TimeSpan.FromMinutes(10);
-
     private readonly ImmutableArray<string> ownEndpoints = [.. testdb.Sites.Select(site => site.Access.Endpoint)];
     private readonly bool isSingleServer = testdb.Sites is [{ Settings.Kubernetes: false }];
-
-    /// <summary>Until this timestamp, an older release may serve the same attendees.</summary>
-    private long olderReleaseUntil = long.MinValue;
 
     /// <summary>
     /// Begins the write of a page view. Returns null if there is none: for HEAD or a dry run, without a cookie, or beyond the
@@ -113,11 +107,6 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
     {
         var cookie = ClaimCookie.Read(context.Request, id);
         var (claims, here) = MergeClaims(cookie, attendee, site);
-        var now = time.GetTimestamp();
-        if (cookie.IsOlder)
-        {
-            Volatile.Write(ref olderReleaseUntil, now + (long)(OlderReleaseTimeout.TotalSeconds * time.TimestampFrequency));
-        }
         // Refreshing during an outage stores nothing, and must not use up the room's quota.
         if (!site.IsBreakerOpen)
         {
@@ -128,7 +117,6 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
         {
             HasOlderMarks = cookie.IsOlder,
             IsFromFrame = context.Request.IsFromFrame(),
-            MarksForOlder = now < Volatile.Read(ref olderReleaseUntil),
         };
         context.Response.OnStarting(() => FinishAsync(context, write));
         return write;

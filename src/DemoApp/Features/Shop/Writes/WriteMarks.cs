@@ -15,10 +15,6 @@ internal static class WriteMarks
     public static Task AddAsync(IBatch batch, AttendeeWrite write)
     {
         var key = ShopKeys.Writes(write.Id, write.Site);
-        if (write.MarksForOlder)
-        {
-            LegacyMarks.Mark(batch, write);
-        }
         return Task.WhenAll(batch.SortedSetAddAsync(key, write.Number, write.Number), batch.KeyExpireAsync(key, ShopKeys.Life));
     }
 

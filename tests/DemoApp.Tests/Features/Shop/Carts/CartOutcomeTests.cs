@@ -32,7 +32,7 @@ public abstract class CartOutcomeTests(Func<Task<IShopDatabase>> startDatabase)
         await using var redis = await startDatabase();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         await host.PostAsync("/sites/site-a/cart", ("action", "add"), ("product", "mug"));
-        await host.PostAsync("/sites/site-a/cart", ("action", "order"));
+        await host.OrderAsync();
         var order = Assert.Single((await host.ShopAsync()).GetProperty("orders").EnumerateArray()).GetProperty("number").GetString();
         var page = (await host.GetAsync("/")).Body;
         Assert.Contains($"Order <code>{order}</code> placed", Strip(page), StringComparison.Ordinal);
@@ -57,8 +57,8 @@ public abstract class CartOutcomeTests(Func<Task<IShopDatabase>> startDatabase)
                 new("3@v2:o", "3|mug:1,after:0,sold-mug:0,site:b"),
             ]);
 
-        Assert.Equal(CartOutcome.AlreadyOrdered, await TapAsync(host, [new("action", "order"), new("request", "v1")]));
-        Assert.Equal(CartOutcome.Cancelled, await TapAsync(host, [new("action", "order"), new("request", "v2")]));
+        Assert.Equal(CartOutcome.AlreadyOrdered, await TapAsync(host, [new("action", "order"), new("cart", "v1")]));
+        Assert.Equal(CartOutcome.Cancelled, await TapAsync(host, [new("action", "order"), new("cart", "v2")]));
     }
 
     [Theory]

@@ -23,25 +23,7 @@ public abstract class LegacyMarksTests(Func<Task<IShopDatabase>> startDatabase)
         var shop = await host.ShopAsync();
         Assert.Equal(2, shop.GetProperty("cart").GetProperty("quantity").GetInt32());
         Assert.Equal(5, shop.GetProperty("writes").GetProperty("here").GetInt64());
-    }
-
-    [Fact]
-    public async Task Marks_WhileBothVersionsRun_AreFoundByBoth()
-    {
-        await using var redis = await startDatabase();
-        using var testdb = await redis.ConnectAsync();
-        await MarkAsync(testdb, 1);
-        await using var host = await ShopHost.ServingAsync(redis.Port);
-        var cookies = host.Cookies = CookiesOf(host, $"{Id[..8]}.site-a:1");
-        await host.GetAsync("/");
-        await host.GetAsync("/");
         Assert.Equal([1, 2, 3], await MarksOfVersion1Async(testdb));
-
-        // Version 1 serves the next page: its mark is under its own key, and its cookie is without a version.
-        await MarkAsync(testdb, 4);
-        cookies.Add(host.Client.BaseAddress!, new Cookie("writes", $"{Id[..8]}.site-a:4", "/"));
-        Assert.Contains("All 5 of your writes are here.", (await host.GetAsync("/")).Body, StringComparison.Ordinal);
-        Assert.Equal([1, 2, 3, 4, 5], await MarksOfVersion1Async(testdb));
     }
 
     [Fact]
