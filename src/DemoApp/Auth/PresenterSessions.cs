@@ -37,13 +37,17 @@ internal sealed class PresenterSessions(PresenterOptions options, TimeProvider t
     public ClaimsPrincipal Begin(string scheme, string name = Presenter.AnyName, string? link = null)
     {
         var principal = Presenter.Principal(scheme, name);
-        ((ClaimsIdentity)principal.Identity!).AddClaims(
+        var identity = (ClaimsIdentity)principal.Identity!;
+        identity.AddClaims(
         [
             new(Session, RandomNumberGenerator.GetHexString(16, lowercase: true)),
             new(Began, time.GetUtcNow().ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture)),
             .. link is null ? [] : new Claim[] { new(Link, link) },
         ]);
-        BindToPasscode(principal);
+        if (DependsOnPasscode(principal))
+        {
+            identity.AddClaim(new(Passcode, passcodeHash));
+        }
         return principal;
     }
 
@@ -93,7 +97,7 @@ internal sealed class PresenterSessions(PresenterOptions options, TimeProvider t
     public static Task CheckAsync(CookieValidatePrincipalContext context)
     {
         var sessions = context.HttpContext.RequestServices.GetRequiredService<PresenterSessions>();
-        if (context.Principal?.FindFirst(Passcode) is { } passcode && passcode.Value != sessions.passcodeHash)
+        if (context.Principal is { } signedIn && sessions.HasOtherPasscode(signedIn))
         {
             // The browser keeps the cookie, because during a rolling update it may be this replica that has the old passcode.
             context.RejectPrincipal();
@@ -101,8 +105,6 @@ internal sealed class PresenterSessions(PresenterOptions options, TimeProvider t
         }
         if (context.Principal is { } user && sessions.Holds(user))
         {
-            // A cookie of version 0.6 or earlier is bound when it is first used.
-            context.ShouldRenew = sessions.BindToPasscode(user);
             if (user.FindFirst(Link)?.Value is { } mark)
             {
                 context.HttpContext.RequestServices.GetRequiredService<PresenterKeys>().Use(mark);
@@ -113,14 +115,8 @@ internal sealed class PresenterSessions(PresenterOptions options, TimeProvider t
         return context.HttpContext.SignOutAsync(context.Scheme.Name);
     }
 
-    /// <summary>Returns whether it has changed the user. The users of an issuer have names, and do not depend on the passcode.</summary>
-    private bool BindToPasscode(ClaimsPrincipal user)
-    {
-        if (user.Identity is not ClaimsIdentity { Name: Presenter.AnyName } identity || user.FindFirst(Passcode) is not null)
-        {
-            return false;
-        }
-        identity.AddClaim(new(Passcode, passcodeHash));
-        return true;
-    }
+    /// <summary>The users of an issuer have names, and do not depend on the passcode.</summary>
+    private static bool DependsOnPasscode(ClaimsPrincipal user) => user.Identity?.Name == Presenter.AnyName;
+
+    private bool HasOtherPasscode(ClaimsPrincipal user) => DependsOnPasscode(user) && user.FindFirst(Passcode)?.Value != passcodeHash;
 }

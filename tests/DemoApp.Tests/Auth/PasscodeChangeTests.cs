@@ -20,14 +20,13 @@ public sealed class PasscodeChangeTests
         Assert.Equal(holds, (await CheckAsync(Sessions(before).Begin("test", name), after)).Principal is not null);
 
     [Fact]
-    public async Task Session_OfAnEarlierRelease_SurvivesTheUpgradeButNotTheNextPasscode()
+    public async Task Session_ThatNamesNoPasscode_IsRejected()
     {
         var claims = Sessions("old-passcode").Begin("test").Claims.Where(claim => claim.Type != "passcode");
 
-        var upgraded = await CheckAsync(new(new ClaimsIdentity(claims, "test")), "old-passcode");
+        var result = await CheckAsync(new(new ClaimsIdentity(claims, "test")), "old-passcode");
 
-        Assert.True(upgraded.ShouldRenew);
-        Assert.Null((await CheckAsync(upgraded.Principal!, "new-passcode")).Principal);
+        Assert.Null(result.Principal);
     }
 
     private static PresenterSessions Sessions(string passcode) => new(new() { Passcode = passcode }, TimeProvider.System);
