@@ -22,9 +22,8 @@ internal sealed class PresenterSessions(PresenterOptions options, TimeProvider t
     private const string Link = "link";
     private const string Passcode = "passcode";
 
-    /// <summary>A generated passcode changes with every start, and that must end no session.</summary>
-    private readonly string passcodeHash =
-        Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(options.IsOwn ? options.Passcode : "")));
+    private readonly string passcodeHash = Hash(options.Passcode);
+    private readonly string noPasscodeHash = Hash("");
     private readonly Lock gate = new();
     private readonly ErrorBoundary boundary = new(logger);
     private readonly Dictionary<string, DateTimeOffset> ended = [];
@@ -46,7 +45,7 @@ internal sealed class PresenterSessions(PresenterOptions options, TimeProvider t
         ]);
         if (DependsOnPasscode(principal))
         {
-            identity.AddClaim(new(Passcode, passcodeHash));
+            identity.AddClaim(new(Passcode, GetPasscodeHash(principal)));
         }
         return principal;
     }
@@ -118,5 +117,15 @@ internal sealed class PresenterSessions(PresenterOptions options, TimeProvider t
     /// <summary>The users of an issuer have names, and do not depend on the passcode.</summary>
     private static bool DependsOnPasscode(ClaimsPrincipal user) => user.Identity?.Name == Presenter.AnyName;
 
-    private bool HasOtherPasscode(ClaimsPrincipal user) => DependsOnPasscode(user) && user.FindFirst(Passcode)?.Value != passcodeHash;
+    private static string Hash(string text) => Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+
+    private bool HasOtherPasscode(ClaimsPrincipal user) =>
+        DependsOnPasscode(user) && user.FindFirst(Passcode)?.Value != GetPasscodeHash(user);
+
+    /// <summary>
+    /// A session ends when this value changes. A generated passcode changes with every start, which ends the sessions of all who were told
+    /// it. Whoever used the link sits at the terminal, and stays signed in until a passcode is configured.
+    /// </summary>
+    private string GetPasscodeHash(ClaimsPrincipal user) =>
+        !options.IsOwn && user.FindFirst(Link) is not null ? noPasscodeHash : passcodeHash;
 }
