@@ -13,7 +13,3 @@ patches:
     - op: add
       path: /spec/template/spec/containers/0/env/-
       value: {name: Presenter__ClusterTokens, value: "true"}
-    # Such a token is good for nothing but this program. Without an audience those of the API server itself are taken.
-    - op: add
-      path: /spec/template/spec/containers/0/env/-
-      value: {name: Presenter__TokenAudience, value: demoapp}

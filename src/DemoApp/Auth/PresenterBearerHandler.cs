@@ -11,7 +11,7 @@ namespace DemoApp.Auth;
 /// <summary>For scripts: the passcode as bearer token, or a token of the cluster where those are let in.</summary>
 internal sealed class PresenterBearerHandler(
     IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory loggers, UrlEncoder encoder, PresenterKeys keys,
-    GuessLimit guesses, ClusterTokens tokens)
+    GuessLimit guesses, ClusterTokens tokens, PresenterOptions presenter)
     : AuthenticationHandler<AuthenticationSchemeOptions>(options, loggers, encoder)
 {
     public const string Bearer = "Bearer ";
@@ -58,7 +58,9 @@ internal sealed class PresenterBearerHandler(
         }
         if (header.StartsWith("Bearer ", StringComparison.OrdinalIgnoreCase))
         {
-            return ProblemAsync(401, "Wrong passcode", $"The passcode{token} is wrong. DemoApp prints its passcode, unless you set one.");
+            var audience = tokens.AreLetIn ? $" A cluster token needs the audience {presenter.TokenAudience}." : "";
+            return ProblemAsync(
+                401, "Wrong passcode", $"The passcode{token} is wrong. DemoApp prints its passcode, unless you set one.{audience}");
         }
         return ProblemAsync(401, "Sign in first",
             $"Only the presenter can do this. Sign in at /admin, or send the passcode{token} as a bearer token.");

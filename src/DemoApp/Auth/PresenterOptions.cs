@@ -8,6 +8,7 @@ internal sealed class PresenterOptions
 {
     /// <summary>This value asks for a generated passcode even where others can reach the program. It is the container's default.</summary>
     private const string Random = "random";
+    private const string DefaultAudience = "demoapp";
     private const int MinLength = 8;
     private const string Letters = "abcdefghjkmnpqrstuvwxyz23456789";
 
@@ -20,11 +21,18 @@ internal sealed class PresenterOptions
     /// <summary>Whether the user chose the passcode.</summary>
     public bool IsOwn => configured is not ("" or Random);
 
+    /// <summary>Whether a page that came over plain HTTP from another machine may ask for the passcode.</summary>
+    public bool AllowHttp { get; init; }
+
     /// <summary>Whether bearer tokens of the first cluster are accepted too.</summary>
     public bool ClusterTokens { get; init; }
 
-    /// <summary>The audience that those tokens must have; null for the API server's own.</summary>
-    public string? TokenAudience { get; init => field = string.IsNullOrWhiteSpace(value) ? null : value.Trim(); }
+    /// <summary>The audience that those tokens must have. DemoApp could reuse a token that is meant for the API server.</summary>
+    public string TokenAudience
+    {
+        get;
+        init => field = string.IsNullOrWhiteSpace(value) ? DefaultAudience : value.Trim();
+    } = DefaultAudience;
 
     public IEnumerable<string> FindErrors(IEnumerable<ListenAddress> addresses)
     {

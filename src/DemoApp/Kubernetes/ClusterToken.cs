@@ -1,9 +1,9 @@
 namespace DemoApp.Kubernetes;
 
-/// <summary>A bearer token that somebody showed, to be judged by the API servers.</summary>
-/// <param name="Audience">Whom it must be meant for; null: the API server itself.</param>
-internal sealed record ClusterToken(string Text, string? Audience)
+/// <summary>A caller's bearer token, which the API servers review.</summary>
+/// <param name="Audience">The audience that the token must have.</param>
+internal sealed record ClusterToken(string Text, string Audience)
 {
-    /// <summary>What is written of it: never the token.</summary>
-    public override string ToString() => Audience ?? "API server";
+    /// <summary>Keeps the token out of logs.</summary>
+    public override string ToString() => Audience;
 }

@@ -1,16 +1,20 @@
 using System.Net;
 using System.Text.Json.Nodes;
-using DemoApp.Platform.Targets;
 using DemoApp.Tests.Running;
-using Microsoft.Extensions.DependencyInjection;
+using k8s;
+using k8s.Models;
 using Xunit;
 
 namespace DemoApp.Tests.Auth;
 
-/// <summary>The lab's two people by their tokens of the cluster: the presenter, who may do everything there, and the viewer, who may look.</summary>
+/// <summary>Two ServiceAccounts call with their tokens: anna may patch the rec, and ben may do nothing.</summary>
 public sealed class ClusterTokenTests : IAsyncLifetime
 {
     private readonly RunningApplication program = new("--Presenter:ClusterTokens=true");
+
+    private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    private KubernetesClientConfiguration Administrator => KubernetesClientConfiguration.BuildConfigFromConfigFile(program.Kubeconfig);
 
     public ValueTask InitializeAsync() => program.InitializeAsync();
 
@@ -19,8 +23,9 @@ public sealed class ClusterTokenTests : IAsyncLifetime
     [Fact]
     public async Task Tokens_OfTheClustersPeople_GiveWhatTheyMayThere_AndWrongOnesAreCountedAsPasscodes()
     {
-        var (presenter, viewer) = (await TokenAsync("presenter"), await TokenAsync("viewer"));
-        Assert.Equal("presenter", await StopAsync(presenter));
+        var (presenter, viewer) = (await CreateTokenAsync("anna", ["demoapp"]), await CreateTokenAsync("ben", ["demoapp"]));
+        await AllowPatchAsync("anna");
+        Assert.Equal("system:serviceaccount:redis:anna", await StopAsync(presenter));
         for (var n = 0; n < 15; n++)
         {
             Assert.Equal((HttpStatusCode.OK, true), await LiftAsync(presenter));
@@ -32,6 +37,16 @@ public sealed class ClusterTokenTests : IAsyncLifetime
             Assert.Equal((HttpStatusCode.Unauthorized, false), await LiftAsync($"{viewer}{n}"));
         }
         Assert.Equal((HttpStatusCode.TooManyRequests, false), await LiftAsync(viewer));
+    }
+
+    [Fact]
+    public async Task Token_ThatOpensTheApiServer_MakesNobodyAPresenter()
+    {
+        var ofAnAccount = await CreateTokenAsync("anna", audiences: []);
+        await AllowPatchAsync("anna");
+
+        Assert.Equal((HttpStatusCode.Unauthorized, false), await LiftAsync(ofAnAccount));
+        Assert.Equal((HttpStatusCode.Unauthorized, false), await LiftAsync(Administrator.AccessToken));
     }
 
     /// <summary>Sets the emergency stop, and returns the name that every page then shows.</summary>
@@ -51,12 +66,29 @@ public sealed class ClusterTokenTests : IAsyncLifetime
         return (answer.StatusCode, (await me.Content.ReadAsStringAsync()).Contains("true", StringComparison.Ordinal));
     }
 
-    /// <summary>As it stands in the kubeconfig that the lab writes.</summary>
-    private async Task<string> TokenAsync(string user)
+    private async Task<string> CreateTokenAsync(string account, string[] audiences)
     {
-        var kubeconfig = program.Services.GetRequiredService<Target>().Clusters[0].Kubeconfig!;
-        var lines = await File.ReadAllLinesAsync(kubeconfig, TestContext.Current.CancellationToken);
-        var at = Array.FindIndex(lines, line => line.Contains($"name: {user}", StringComparison.Ordinal));
-        return lines[at..].First(line => line.Contains("token:", StringComparison.Ordinal)).Split(':')[1].Trim(' ', '"');
+        using var api = new k8s.Kubernetes(Administrator);
+        await api.CoreV1.CreateNamespacedServiceAccountAsync(new() { Metadata = new() { Name = account } }, "redis", cancellationToken: Ct);
+        var request = new Authenticationv1TokenRequest { Spec = new() { Audiences = audiences } };
+        return (await api.CoreV1.CreateNamespacedServiceAccountTokenAsync(request, account, "redis", cancellationToken: Ct)).Status.Token;
+    }
+
+    private async Task AllowPatchAsync(string account)
+    {
+        using var api = new k8s.Kubernetes(Administrator);
+        var role = new V1Role
+        {
+            Metadata = new() { Name = "breaker" },
+            Rules = [new() { ApiGroups = ["app.redislabs.com"], Resources = ["redisenterpriseclusters"], Verbs = ["patch"] }],
+        };
+        var binding = new V1RoleBinding
+        {
+            Metadata = new() { Name = "breaker" },
+            RoleRef = new() { ApiGroup = "rbac.authorization.k8s.io", Kind = "Role", Name = "breaker" },
+            Subjects = [new() { Kind = "ServiceAccount", Name = account, NamespaceProperty = "redis" }],
+        };
+        await api.RbacAuthorizationV1.CreateNamespacedRoleAsync(role, "redis", cancellationToken: Ct);
+        await api.RbacAuthorizationV1.CreateNamespacedRoleBindingAsync(binding, "redis", cancellationToken: Ct);
     }
 }

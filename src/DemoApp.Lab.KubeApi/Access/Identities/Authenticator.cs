@@ -16,6 +16,13 @@ internal sealed class Authenticator(ApiCluster cluster, ServiceAccountTokens acc
         ? await FindAsync(token, Audiences) ?? throw ApiError.Unauthorized()
         : UserInfo.Anonymous;
 
-    public async Task<UserInfo?> FindAsync(string token, IReadOnlyCollection<string> audiences) =>
-        people.Find(token) ?? await accounts.FindAsync(token, audiences);
+    public async Task<UserInfo?> FindAsync(string token, IReadOnlyCollection<string> audiences)
+    {
+        // As in kube-apiserver, a static token has only the server's own audiences.
+        if (audiences.Any(Audiences.Contains) && people.Find(token) is { } person)
+        {
+            return person;
+        }
+        return await accounts.FindAsync(token, audiences);
+    }
 }

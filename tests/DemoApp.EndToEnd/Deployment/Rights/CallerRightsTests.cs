@@ -22,7 +22,7 @@ public sealed class CallerRightsTests(SharedLab shared) : SharedLabTests(shared)
         using var overlay = new OwnOverlay("base", "components/cluster-tokens");
         (await Lab.KubectlAsync("apply", "-k", overlay.Folder)).Succeeded();
         using var pod = await Pod.CreateAsync(Lab, "demoapp");
-        await using var program = await pod.StartAsync("--Presenter:ClusterTokens=true", "--Presenter:TokenAudience=demoapp");
+        await using var program = await pod.StartAsync("--Presenter:ClusterTokens=true");
         await Until.SeenAsync("the rec", () => program.Http.GetStringAsync("/api/v1/clusters"), text => text.Contains("\"Running\"", StringComparison.Ordinal));
 
         await KubectlAsync(Lab, "create", "serviceaccount", "anna");
