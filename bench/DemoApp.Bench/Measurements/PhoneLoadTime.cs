@@ -15,7 +15,7 @@ internal static class PhoneLoadTime
 
     public static async Task<Figure[]> MeasureAsync(CancellationToken ct)
     {
-        await using var lab = new Lab();
+        await using var lab = new Lab { Settings = ["--Stage:Address=http://shop.test/"] };
         await lab.StartAsync(ct);
         using var network = new SlowNetwork(lab.Server.Address.Port);
         using var playwright = await Playwright.CreateAsync();

@@ -13,6 +13,9 @@ internal sealed class Lab(int clusters = 2, double pace = 1, string? program = n
 
     public ServerProcess Server { get; } = new("lab");
 
+    /// <summary>Further arguments for the program.</summary>
+    public string[] Settings { get; init; } = [];
+
     public string Kubeconfig => Path.Combine(Server.Folder, "lab", "kubeconfig");
 
     public static string Cluster(int n) => $"demo-cluster{(char)('a' + n)}";
@@ -30,7 +33,7 @@ internal sealed class Lab(int clusters = 2, double pace = 1, string? program = n
     [
         program ?? Repository.DemoApp, Servers.Urls(Server), $"--Lab:DataDirectory={Path.GetDirectoryName(Kubeconfig)}",
         $"--Lab:Clusters={clusters}", $"--Lab:Pace={pace}", $"--Lab:KubernetesPort={kubernetesPort}", $"--Lab:TestdbPort={testdbPort}",
-        $"--Presenter:Passcode={Passcode}",
+        $"--Presenter:Passcode={Passcode}", .. Settings,
     ]);
 
     /// <summary>Launches the program and waits until every cluster runs and serves its page.</summary>

@@ -23,6 +23,7 @@ internal static class AuthServices
             .Validate(options => options.FindErrors(ListenAddresses.Read(configuration)))
             .ValidateOnStart();
         services.AddSingleton<PresenterKeys>();
+        services.AddSingleton<PasscodeEntry>();
         services.AddSingleton<GuessLimit>();
         services.AddSingleton<KnownBrowsers>();
         services.AddSingleton<PresenterSessions>();

@@ -48,7 +48,7 @@ internal static class SignInEndpoints
         if (keys.MarkOf(token) is not { } mark)
         {
             return SignInPages.SignIn(
-                http, "This sign-in link was already used, or is from an earlier start. Enter the passcode instead.",
+                http, "This sign-in link was already used, or is from an earlier start. Sign in with the passcode instead.",
                 StatusCodes.Status401Unauthorized);
         }
         await http.BeginSessionAsync(Presenter.AnyName, mark);
@@ -56,8 +56,13 @@ internal static class SignInEndpoints
         return OwnPages.Sent(http.Request) ? next : SignInPages.SignedIn;
     }
 
-    private static async Task<IResult> SignInAsync(HttpContext http, PresenterKeys keys, GuessLimit guesses, KnownBrowsers browsers)
+    private static async Task<IResult> SignInAsync(
+        HttpContext http, PresenterKeys keys, PasscodeEntry entry, GuessLimit guesses, KnownBrowsers browsers)
     {
+        if (!entry.IsAllowed(http.Request))
+        {
+            return SignInPages.SignIn(http, "DemoApp does not take the passcode at this address.", StatusCodes.Status403Forbidden);
+        }
         var client = browsers.GetClientKey(http);
         if (!OwnPages.Sent(http.Request))
         {

@@ -21,6 +21,7 @@ internal static class RequestPipeline
         app.UseTelemetry();
         app.UseTimeline();
         app.UseSecurityHeaders();
+        app.UseHostCheck();
         app.UseVersionedAssets();
         app.UseResponseCompression();
         app.UseFailures();

@@ -136,7 +136,8 @@ public sealed class SessionTests(RunningApplication program) : IClassFixture<Run
     [Fact]
     public async Task SignInPage_WithAnIssuer_LinksToIt()
     {
-        using var services = new ServiceCollection().AddSingleton(new IssuerOptions { Name = "Keycloak" }).BuildServiceProvider();
+        using var services = new ServiceCollection().AddSingleton(new IssuerOptions { Name = "Keycloak" })
+            .AddSingleton(program.Services.GetRequiredService<PasscodeEntry>()).BuildServiceProvider();
         using var body = new MemoryStream();
         var http = new DefaultHttpContext { RequestServices = services, Response = { Body = body } };
 

@@ -1,4 +1,3 @@
-using System.Net;
 using DemoApp.Auth;
 using DemoApp.Platform.Edge;
 
@@ -7,7 +6,8 @@ namespace DemoApp.Features.Mcp;
 /// <summary>Rejects requests to <c>/mcp</c> that come from a foreign web page, carry invalid credentials, or are not JSON.</summary>
 internal sealed class McpAccessFilter(IConfiguration configuration) : IEndpointFilter
 {
-    private const string Setting = "Stage:Address";
+    private const string Setting = HostCheckMiddleware.PublicAddressSetting;
+    private readonly LocalHostNames names = new(configuration);
     private readonly string? publicHost = Uri.TryCreate(configuration[Setting], UriKind.Absolute, out var address) ? address.Host : null;
 
     public async ValueTask<object?> InvokeAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next)
@@ -38,13 +38,11 @@ internal sealed class McpAccessFilter(IConfiguration configuration) : IEndpointF
         }
         // DNS rebinding makes a foreign page look same-origin, so a browser must also use a trusted host. Assistants send no Origin.
         var host = request.Host.Host;
-        return request.Headers.Origin.Count == 0 || IsTrusted(host)
+        return request.Headers.Origin.Count == 0 || IsTrusted(request)
             ? null
             : $"Pages from {host} may not use this address. If it is this site, set {Setting}={request.Scheme}://{request.Host}.";
     }
 
-    private bool IsTrusted(string host) =>
-        IPAddress.TryParse(host, out _)
-        || host.Equals("localhost", StringComparison.OrdinalIgnoreCase)
-        || host.Equals(publicHost, StringComparison.OrdinalIgnoreCase);
+    private bool IsTrusted(HttpRequest request) =>
+        names.IsLocalOrAddress(request) || request.Host.Host.Equals(publicHost, StringComparison.OrdinalIgnoreCase);
 }

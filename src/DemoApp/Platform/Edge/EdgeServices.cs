@@ -3,12 +3,13 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace DemoApp.Platform.Edge;
 
-/// <summary>Sets up the HTTP edge: trusted proxies, and the limits on requests and connections.</summary>
+/// <summary>Sets up the HTTP edge: trusted proxies, host names, and the limits on requests and connections.</summary>
 internal static class EdgeServices
 {
     public static WebApplicationBuilder AddEdge(this WebApplicationBuilder builder)
     {
         builder.Services.AddTrustedProxies(builder.Configuration);
+        builder.Services.AddSingleton<LocalHostNames>();
         builder.Services.AddClientRateLimiter(builder.Configuration);
         builder.Services.Configure<FormOptions>(RequestBodyMiddleware.ApplyFormLimits);
         builder.WebHost.ConfigureKestrel(options => ServerLimits.Apply(options, builder.Configuration.HasTrustedProxies()));
@@ -27,6 +28,14 @@ internal static class EdgeServices
         if (app.Configuration.HasTrustedProxies())
         {
             app.UseForwardedHeaders();
+        }
+    }
+
+    public static void UseHostCheck(this WebApplication app)
+    {
+        if (HostCheckMiddleware.AppliesTo(app.Configuration))
+        {
+            app.UseMiddleware<HostCheckMiddleware>();
         }
     }
 }

@@ -1,9 +1,12 @@
+using DemoApp.Platform.Targets;
+
 namespace DemoApp.Platform.Edge;
 
 /// <summary>Implements <c>--room</c>: loopback addresses become addresses on every interface, protected by a passcode.</summary>
 internal static class LanBinding
 {
     private const string Passcode = "Presenter:Passcode";
+    private const string AllowHttp = "Presenter:AllowHttp";
 
     /// <summary>Addresses that others can already reach stay as they are, and so does a configured passcode.</summary>
     public static void OpenToRoom(this IConfiguration configuration)
@@ -17,6 +20,11 @@ internal static class LanBinding
         if (string.IsNullOrWhiteSpace(configuration[Passcode]))
         {
             configuration[Passcode] = "random";
+        }
+        // A room has no certificate, and a stolen passcode can break only simulated clusters.
+        if (!Target.IsNamedIn(configuration))
+        {
+            configuration[AllowHttp] ??= "true";
         }
     }
 

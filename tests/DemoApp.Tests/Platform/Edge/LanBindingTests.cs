@@ -24,6 +24,14 @@ public sealed class LanBindingTests
     [Fact]
     public void Room_WithAPasscode_KeepsIt() => Assert.Equal("open-sesame", Open("Presenter:Passcode=open-sesame")["Presenter:Passcode"]);
 
+    [Theory]
+    [InlineData("true")]
+    [InlineData("false", "Presenter:AllowHttp=false")]
+    [InlineData(null, "Clusters:0:Context=prod")]
+    [InlineData(null, "Clusters:0:Testdb=db.example:6379")]
+    public void Room_AllowsThePasscodeOverPlainHttp_OnlyInTheLab(string? allowHttp, params string[] settings) =>
+        Assert.Equal(allowHttp, Open(settings)["Presenter:AllowHttp"]);
+
     private static IConfigurationRoot Open(params string[] settings)
     {
         var configuration = new ConfigurationBuilder().AddCommandLine(settings).Build();

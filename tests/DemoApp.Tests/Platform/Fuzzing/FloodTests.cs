@@ -39,7 +39,7 @@ public sealed class FloodTests(RunningApplication program) : IClassFixture<Runni
         Assert.Equal(TimeSpan.FromSeconds(10), limits.RequestHeadersTimeout);
         var started = Stopwatch.GetTimestamp();
         var slow = await Task.WhenAll(Enumerable.Range(0, 200).Select(_ => ConnectAsync()));
-        await Task.WhenAll(slow.Select(socket => socket.SendAsync(Encoding.ASCII.GetBytes("GET / HTTP/1.1\r\nHost: x\r\nX-Slow: "))));
+        await Task.WhenAll(slow.Select(socket => socket.SendAsync(Encoding.ASCII.GetBytes("GET / HTTP/1.1\r\nHost: localhost\r\nX-Slow: "))));
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         patience.CancelAfter(Until.Timeout);
         var closed = slow.Select(socket => UntilClosedAsync(socket, patience.Token)).ToArray();
@@ -60,7 +60,7 @@ public sealed class FloodTests(RunningApplication program) : IClassFixture<Runni
     {
         foreach (var chunked in new[] { false, true })
         {
-            var head = $"POST {path} HTTP/1.1\r\nHost: x\r\nConnection: close\r\nAuthorization: Bearer {RunningApplication.Passcode}\r\nContent-Type: {type}\r\n"
+            var head = $"POST {path} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nAuthorization: Bearer {RunningApplication.Passcode}\r\nContent-Type: {type}\r\n"
                 + "Accept: application/json\r\n"
                 + (chunked ? $"Transfer-Encoding: chunked\r\n\r\n{size:x}\r\n" : $"Content-Length: {size}\r\n\r\n");
             byte[] request = [.. Encoding.ASCII.GetBytes(head), .. Enumerable.Repeat((byte)'1', size), .. Encoding.ASCII.GetBytes("\r\n0\r\n\r\n")];
@@ -78,7 +78,7 @@ public sealed class FloodTests(RunningApplication program) : IClassFixture<Runni
     public async Task Head_LargerThanAnyNeeds_IsRefused(int length, int headers, int expected)
     {
         var filling = new string('a', length);
-        var head = new StringBuilder(headers == 0 ? $"GET /?q={filling} HTTP/1.1\r\nHost: x\r\n" : "GET / HTTP/1.1\r\nHost: x\r\n");
+        var head = new StringBuilder(headers == 0 ? $"GET /?q={filling} HTTP/1.1\r\nHost: localhost\r\n" : "GET / HTTP/1.1\r\nHost: localhost\r\n");
         for (var n = 0; n < headers; n++)
         {
             head.Append(CultureInfo.InvariantCulture, $"X-{n}: {filling}\r\n");
@@ -93,7 +93,7 @@ public sealed class FloodTests(RunningApplication program) : IClassFixture<Runni
         var feed = program.Services.GetRequiredService<LiveFeeds>().Full;
         var before = GC.GetTotalMemory(forceFullCollection: true);
         var sockets = await Task.WhenAll(Enumerable.Range(0, Followers).Select(_ => ConnectAsync()));
-        await Task.WhenAll(sockets.Select(socket => socket.SendAsync(Encoding.ASCII.GetBytes("GET /api/v1/live/stream HTTP/1.1\r\nHost: x\r\n\r\n"))));
+        await Task.WhenAll(sockets.Select(socket => socket.SendAsync(Encoding.ASCII.GetBytes("GET /api/v1/live/stream HTTP/1.1\r\nHost: localhost\r\n\r\n"))));
         await Until.SeenAsync("all follow", () => Task.FromResult(feed.Subscribers), seen => seen >= Followers);
         var honest = feed.SubscribeAsync(null, TestContext.Current.CancellationToken).GetAsyncEnumerator(TestContext.Current.CancellationToken);
         // More for each of them than the feed keeps for one, and than fits between two sockets; as fast as who reads can read.

@@ -9,13 +9,15 @@ import { createFindingForm } from "./finding-form.js";
 export function createReader(panel) {
   /** @param {string} name */
   const part = (name) => /** @type {HTMLElement} */ (panel.querySelector(`[data-part="${name}"]`));
+  // A page that came over plain HTTP has no passcode field, and so no button.
+  const signInButton = part("sign-in").querySelector("button");
   const finding = createFindingForm();
   part("hidden-cause").append(finding.element);
 
   return {
     /** @param {Feed} feed @param {import("./model.js").GuideModel} model */
     show(feed, { filled }) {
-      setFilled(/** @type {Element} */ (part("sign-in").querySelector("button")), filled === "signIn");
+      if (signInButton) setFilled(signInButton, filled === "signIn");
       part("operations").hidden = feed.hiddenMode === true;
       part("hidden-cause").hidden = feed.hiddenMode !== true;
       finding.show(feed);
