@@ -1,117 +1,81 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using DemoApp.Lab.KubeApi.Http;
 using DemoApp.Lab.KubeApi.Store;
+using Microsoft.AspNetCore.JsonPatch.SystemTextJson;
+using Microsoft.AspNetCore.JsonPatch.SystemTextJson.Exceptions;
 
 namespace DemoApp.Lab.KubeApi.Writing;
 
-/// <summary>JSON patch, RFC 6902. Any operation that cannot be done refuses the whole patch.</summary>
+/// <summary>
+/// Applies a JSON patch (RFC 6902) with ASP.NET Core's library. That has no path for the whole document, so the object is patched as a
+/// field of a holder. Its <c>copy</c> fails for a string or a number, and its <c>test</c> for null and "", so both read with a move.
+/// </summary>
 internal static class JsonPatch
 {
+    private static readonly JsonSerializerOptions Options = new() { MaxDepth = JsonText.Deepest };
+
     /// <exception cref="ApiError">422 when a test or a path fails.</exception>
     public static JsonObject Apply(JsonObject target, JsonArray operations)
     {
-        JsonNode? root = target;
+        var holder = new JsonObject { ["root"] = target.DeepClone() };
         var copied = 0;
         foreach (var operation in operations.OfType<JsonObject>())
         {
-            var path = Pointer(operation["path"]);
-            switch (operation["op"].AsText())
+            var (op, path) = (operation["op"].AsText(), ToPath(operation["path"]));
+            switch (op)
             {
-                case "add":
-                    Add(ref root, path, operation["value"]?.DeepClone());
-                    break;
-                case "remove":
-                    Remove(root, path);
-                    break;
-                case "replace":
-                    Find(root, path, out _);
-                    if (path.Length > 0)
-                    {
-                        Remove(root, path);
-                    }
-                    Add(ref root, path, operation["value"]?.DeepClone());
+                case "add" or "remove" or "replace":
+                    Run(holder, op, path, value: operation["value"]?.DeepClone());
                     break;
                 case "move":
-                    Add(ref root, path, Remove(root, Pointer(operation["from"])));
+                    Run(holder, op, path, from: ToPath(operation["from"]));
                     break;
                 case "copy":
-                    var copy = Find(root, Pointer(operation["from"]), out _)?.DeepClone();
+                    // Each copy can double the object, so all of them together get the limit of a body.
+                    var copy = Read(holder, ToPath(operation["from"]));
                     copied += copy?.ToJsonString().Length ?? 0;
-                    Add(ref root, path, copied <= Body.Largest ? copy : throw Rejected());
+                    Run(holder, "add", path, value: copied <= Body.Largest ? copy : throw Rejected());
                     break;
-                case "test" when JsonNode.DeepEquals(Find(root, path, out _), operation["value"]):
+                case "test" when JsonNode.DeepEquals(Read(holder, path), operation["value"]):
                     break;
                 default:
                     throw Rejected();
             }
         }
-        return root as JsonObject ?? throw Rejected();
+        return holder["root"]?.DeepClone() as JsonObject ?? throw Rejected();
     }
-
-    private static string[] Pointer(JsonNode? path)
-    {
-        var text = path.AsText() ?? throw Rejected();
-        return text.Length == 0 ? []
-            : text[0] == '/' ? [.. text[1..].Split('/').Select(
-                p => p.Replace("~1", "/", StringComparison.Ordinal).Replace("~0", "~", StringComparison.Ordinal))]
-            : throw Rejected();
-    }
-
-    private static JsonNode? Find(JsonNode? root, string[] path, out JsonNode? parent)
-    {
-        (var node, parent) = (root, (JsonNode?)null);
-        foreach (var part in path)
-        {
-            parent = node;
-            node = node switch
-            {
-                JsonObject o when o.TryGetPropertyValue(part, out var value) => value,
-                JsonArray a when Index(part, a.Count - 1) is var i => a[i],
-                _ => throw Rejected(),
-            };
-        }
-        return node;
-    }
-
-    private static void Add(ref JsonNode? root, string[] path, JsonNode? value)
-    {
-        if (path.Length == 0)
-        {
-            root = value;
-            return;
-        }
-        switch (Find(root, path[..^1], out _))
-        {
-            case JsonObject o:
-                o[path[^1]] = value;
-                break;
-            case JsonArray a:
-                a.Insert(path[^1] == "-" ? a.Count : Index(path[^1], a.Count), value);
-                break;
-            default:
-                throw Rejected();
-        }
-    }
-
-    private static JsonNode? Remove(JsonNode? root, string[] path)
-    {
-        var found = Find(root, path, out var parent);
-        switch (parent)
-        {
-            case JsonObject o:
-                o.Remove(path[^1]);
-                break;
-            case JsonArray a:
-                a.RemoveAt(Index(path[^1], a.Count - 1));
-                break;
-            default:
-                throw Rejected();
-        }
-        return found;
-    }
-
-    private static int Index(string text, int most) =>
-        int.TryParse(text, out var index) && index >= 0 && index <= most ? index : throw Rejected();
 
     public static ApiError Rejected() => new(422, "Invalid", "the server rejected our request due to an error in our request", []);
+
+    /// <summary>The library skips an empty segment, so it would take <c>/metadata/labels/</c> for all labels.</summary>
+    private static string ToPath(JsonNode? pointer) =>
+        pointer.AsText()?.Split('/') is ["", .. var segments] && !segments.Contains("") ? $"/root{pointer.AsText()}" : throw Rejected();
+
+    private static JsonNode? Read(JsonObject holder, string path)
+    {
+        Run(holder, "move", "/read", from: path);
+        var value = holder["read"]?.DeepClone();
+        Run(holder, "move", path, from: "/read");
+        return value;
+    }
+
+    private static void Run(JsonObject holder, string op, string path, string? from = null, JsonNode? value = null)
+    {
+        // The library takes "-" for an array's last element, but it names the place after that one.
+        var mustExist = op == "add" ? "" : from ?? path;
+        if (mustExist.EndsWith("/-", StringComparison.Ordinal))
+        {
+            throw Rejected();
+        }
+
+        try
+        {
+            new JsonPatchDocument([new(op, path, from, value)], Options).ApplyTo(holder);
+        }
+        catch (Exception e) when (e is JsonPatchException or JsonException)
+        {
+            throw Rejected();
+        }
+    }
 }
