@@ -16,9 +16,13 @@ internal static class ScoredMembers
     public static double? GetScore(Elements? set, byte[] member) => set?.FindLive(member) is { } cell ? CellValue.Score(cell) : null;
 
     /// <summary>Replaces the key with a sorted set of distinct members, and replies with their number.</summary>
-    public static RespValue Store(Keyspace db, byte[] key, IEnumerable<ScoredMember> members)
+    /// <param name="sources">
+    /// The sets from which the scores come. A score that arrives unchanged keeps its <see cref="Content.IsLegacyScore"/>, and so its place.
+    /// </param>
+    public static RespValue Store(Keyspace db, byte[] key, IEnumerable<ScoredMember> members, params IEnumerable<Elements?> sources)
     {
-        CellWrite[] writes = [.. members.Select(member => member.ToWrite())];
+        var legacySets = sources.OfType<Elements>().Where(set => set.Index is { HasLegacyScores: true }).ToArray();
+        CellWrite[] writes = [.. members.Select(member => member.ToWrite() with { IsLegacyScore = HasLegacyScore(legacySets, member) })];
         db.Author.Replace(Part.SortedSet, key, writes, ExpiryWrite.Clear);
         return Reply.Integer(writes.Length);
     }
@@ -47,4 +51,7 @@ internal static class ScoredMembers
 
     public static (RespValue Member, RespValue Score) ToPair(this ScoredMember member) =>
         (Reply.Bulk(member.Member), Reply.Score(member.Score));
+
+    private static bool HasLegacyScore(Elements[] sets, ScoredMember member) => sets.Any(set =>
+        set.FindLive(member.Member) is { Shown.Content.IsLegacyScore: true } cell && CellValue.Score(cell) == member.Score);
 }

@@ -33,7 +33,8 @@ internal static class SortedSetAlgebra
         return Reply.Integer(Intersect(sources, Sum).Take(limit).Count());
     }
 
-    private static RespValue Store(Keyspace db, byte[][] args) => ScoredMembers.Store(db, args[1], Combine(db, args, countAt: 2).Members);
+    private static RespValue Store(Keyspace db, byte[][] args) => ScoredMembers.Store(
+        db, args[1], Combine(db, args, countAt: 2).Members, ParseSources(db, args, countAt: 2).Select(source => source.Elements));
 
     private static (IEnumerable<ScoredMember> Members, bool WithScores) Combine(Keyspace db, byte[][] args, int countAt)
     {

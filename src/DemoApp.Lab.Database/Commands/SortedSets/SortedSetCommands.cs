@@ -16,8 +16,8 @@ internal static class SortedSetCommands
         CommandInfo.Removal("ZREMRANGEBYRANK", 4, (db, args) => RemoveRange(db, args, RangeKind.Rank)),
         CommandInfo.Removal("ZREMRANGEBYSCORE", 4, (db, args) => RemoveRange(db, args, RangeKind.Score)),
         CommandInfo.Removal("ZREMRANGEBYLEX", 4, (db, args) => RemoveRange(db, args, RangeKind.Lex)),
-        CommandInfo.Store("ZRANGESTORE", -5, (db, args) =>
-            ScoredMembers.Store(db, args[1], RangeQuery.Parse(args.AsSpan(2), null, isStore: true).Run(db))),
+        CommandInfo.Store("ZRANGESTORE", -5, (db, args) => ScoredMembers.Store(
+            db, args[1], RangeQuery.Parse(args.AsSpan(2), null, isStore: true).Run(db), db.Find(args[2], Part.SortedSet))),
         CommandInfo.Removal("ZPOPMIN", -2, (db, args) => Pop(db, args, isMin: true)),
         CommandInfo.Removal("ZPOPMAX", -2, (db, args) => Pop(db, args, isMin: false)),
         CommandInfo.Removal("ZMPOP", -4, (db, args) => PopMany(db, ParseMany(args.AsSpan(1)))),
