@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using DemoApp.Lab.Database.Commands.Catalog;
 
 namespace DemoApp.Lab.Database.Commands;
@@ -8,14 +9,22 @@ namespace DemoApp.Lab.Database.Commands;
 /// </summary>
 internal sealed class SlotScope
 {
+    /// <summary>Ends each refusal. Redis' own words come first, because clients recognize them.</summary>
+    public const string Advice = "To allow keys of several hash slots in this lab, start it with --Lab:TestdbSlots=any";
+
     private const int Slots = 16384;
+
+    /// <summary>These are most commands, and their check costs one lookup.</summary>
+    private static readonly FrozenSet<string> Unchecked = CommandCatalog.Commands
+        .Where(command => command.KeySpecs is [] or [{ IsSingleKey: true }] || command.Name is "mget" or "exists" or "touch")
+        .Select(command => command.Name.ToUpperInvariant())
+        .ToFrozenSet();
 
     private byte[]? firstKey;
 
     /// <summary>Checks a command outside transactions and scripts, where three reads may cross slots.</summary>
     /// <inheritdoc cref="Add"/>
-    public static string? Check(CommandInfo command, byte[][] args) =>
-        command.Name is "MGET" or "EXISTS" or "TOUCH" ? null : new SlotScope().Add(args);
+    public static string? Check(CommandInfo command, byte[][] args) => Unchecked.Contains(command.Name) ? null : new SlotScope().Add(args);
 
     /// <summary>Computes the CRC-16/XMODEM of the key, or of its hash tag: the text in its first braces, if there is any.</summary>
     public static int GetSlot(ReadOnlySpan<byte> key)
@@ -44,7 +53,7 @@ internal sealed class SlotScope
             if (GetSlot(key) != GetSlot(firstKey ??= key))
             {
                 return $"CROSSSLOT Keys in request don't hash to the same slot (command='{args[0].ToText().ToUpperInvariant()}', "
-                    + $"first-key='{firstKey.ToText()}', violating-key='{key.ToText()}')";
+                    + $"first-key='{firstKey.ToText()}', violating-key='{key.ToText()}'). {Advice}";
             }
         }
 

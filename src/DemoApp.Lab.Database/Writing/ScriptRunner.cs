@@ -61,8 +61,10 @@ internal sealed class ScriptRunner(ScriptStore scripts, CommandRunner commands)
     /// <summary>A script with a shebang declares what it does, so Redis refuses it before it starts.</summary>
     private string? GetRefusal(ScriptFlags flags, bool isReadOnly) => commands.Limits switch
     {
-        { StrictSlots: true } when flags.HasFlag(ScriptFlags.NoCluster) => "ERR Can not run script on cluster, 'no-cluster' flag is set.",
-        { StrictSlots: true } when flags.HasFlag(ScriptFlags.AllowCrossSlotKeys) => Refusals.ActiveActive("allow-cross-slot-keys"),
+        { StrictSlots: true } when flags.HasFlag(ScriptFlags.NoCluster) =>
+            $"ERR Can not run script on cluster, 'no-cluster' flag is set. {SlotScope.Advice}",
+        { StrictSlots: true } when flags.HasFlag(ScriptFlags.AllowCrossSlotKeys) =>
+            $"{Refusals.ActiveActive("allow-cross-slot-keys")}. {SlotScope.Advice}",
         _ when flags.HasFlag(ScriptFlags.NoWrites) => null,
         _ when isReadOnly => "ERR Can not execute a script with write flag using *_ro command.",
         var limits when !flags.HasFlag(ScriptFlags.AllowOom) && !limits.HasRoomFor(0) => WriteLimits.OutOfMemory,

@@ -48,7 +48,7 @@ public sealed class LabOptions
     public string TestdbMemory { get; set; } = "256MB";
 
     /// <summary>Whether testdb accepts keys of several hash slots in one command, transaction or script.</summary>
-    public LabSlots TestdbSlots { get; set; } = LabSlots.Any;
+    public LabSlots TestdbSlots { get; set; } = LabSlots.Strict;
 
     /// <summary>
     /// A kubeconfig: its first <see cref="Clusters"/> contexts are the clusters, named as the contexts, and the lab starts no API server

@@ -59,7 +59,7 @@ internal static class LearnerSteps
         new($"healthy {DeletePod} -l redis.io/bdb-2; {NodesReady}"),
         new($"broken {DeletePod} -l redis.io/role=node", 2, 5, 7),
         new($"{Redis} set mine 1; {Redis} del mine"),
-        new($"{Redis} rename {Key} mine; {Redis} rename mine {Key}"),
+        new($"{Redis} rename {Key} '{{{Key}}}mine'; {Redis} rename '{{{Key}}}mine' {Key}"),
         new("healthy cordon lab-node; healthy uncordon lab-node"),
         new(Patch("healthy", "redb testdb", """{"spec":{"memorySize":"300MB"}}""")),
         new("broken create secret generic mine -o yaml --dry-run=client | broken apply -f -; broken delete secret mine"),

@@ -46,9 +46,18 @@ public sealed class StrictSlotsTests
     [InlineData("MULTI ; SET a 1 ; SET b 2 ; EXEC", "-EXECABORT Transaction discarded because of previous errors.")]
     [InlineData("MULTI ; SET a 1 ; SET b 2 ; EXEC ; DBSIZE", ":0")]
     [InlineData("MULTI ; SET a 1 ; EXEC ; MULTI ; SET b 2 ; PUBLISH c d ; EXEC", "*[+OK :0]")]
-    [InlineData("EVAL #!lua\u00a0flags=no-cluster\nreturn(1) 0", "-ERR Can not run script on cluster, 'no-cluster' flag is set.")]
     public async Task Commands_WhenStrict_GetTheReply(string commands, string reply) =>
         Assert.Equal(reply, await AskAsync(commands, isStrict: true));
+
+    [Theory]
+    [InlineData("DEL a b", "CROSSSLOT Keys in request don't hash to the same slot (command='DEL', first-key='a', violating-key='b')")]
+    [InlineData("EVAL #!lua\u00a0flags=no-cluster\nreturn(1) 0", "ERR Can not run script on cluster, 'no-cluster' flag is set")]
+    [InlineData(
+        "EVAL #!lua\u00a0flags=allow-cross-slot-keys\nreturn(1) 0",
+        "ERR allow-cross-slot-keys is not supported on an Active-Active database")]
+    public async Task Refusal_WhenStrict_NamesTheSetting(string commands, string error) => Assert.Equal(
+        $"-{error}. To allow keys of several hash slots in this lab, start it with --Lab:TestdbSlots=any",
+        await AskAsync(commands, isStrict: true));
 
     private static async Task<string> AskAsync(string commands, bool isStrict)
     {

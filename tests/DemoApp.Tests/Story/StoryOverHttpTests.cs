@@ -15,8 +15,7 @@ public sealed class StoryOverHttpTests : IAsyncLifetime
     private const string A = "demo-clustera";
     private const string B = "demo-clusterb";
 
-    // Strict slots show that the shop sends nothing that a real Active-Active database would refuse.
-    private readonly RunningApplication program = new("--Lab:TestdbSlots=strict");
+    private readonly RunningApplication program = new();
     private HttpClient presenter = null!;
     private HttpClient attendee = null!;
 

@@ -11,7 +11,7 @@ namespace DemoApp.Tests.Story;
 [CiTier]
 public sealed class TestdbThroughItsServiceTests : IAsyncLifetime
 {
-    private readonly RunningApplication program = new("--Lab:TestdbSlots=strict");
+    private readonly RunningApplication program = new();
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 

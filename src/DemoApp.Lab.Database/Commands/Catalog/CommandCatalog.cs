@@ -11,7 +11,7 @@ internal sealed record CommandDescription(
     public bool HasKeys => KeySpecs is [var first, ..] && !first.Flags.Contains("not_key");
 }
 
-/// <summary>Describes the commands that testdb accepts. It is read at first use: only COMMAND and strict slots need it.</summary>
+/// <summary>Describes the commands that testdb accepts. COMMAND and the check of hash slots read it.</summary>
 internal static class CommandCatalog
 {
     private static readonly Dictionary<string, CommandDescription> ByName =

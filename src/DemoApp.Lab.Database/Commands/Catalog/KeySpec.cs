@@ -8,6 +8,8 @@ namespace DemoApp.Lab.Database.Commands.Catalog;
 /// <param name="Last">The index of the last key; a negative one counts from the end.</param>
 internal sealed partial record KeySpec(string[] Flags, int First, int Last, int Step, bool IsCounted, string? Keyword)
 {
+    public bool IsSingleKey => !IsCounted && First == Last;
+
     public static KeySpec Parse(string text)
     {
         var parts = Notation().Match(text).Groups;

@@ -4,9 +4,8 @@ using Xunit;
 namespace DemoApp.EndToEnd.Stories.Libraries;
 
 /// <summary>What applications use Redis through, unmodified: before, during and after a break.</summary>
-[Collection(Labs.Clients)]
 [FullTier("It runs other people's libraries.")]
-public sealed class LibraryTests(SharedLab shared) : SharedLabTests(shared)
+public sealed class LibraryTests(LibraryTests.AnySlotsLab shared) : SharedLabTests(shared), IClassFixture<LibraryTests.AnySlotsLab>
 {
     private static readonly string[] Files = ["connect-redis.mjs", "rate-limit-redis.mjs", "redlock.mjs", "redis-py-lock.py", "celery-app.py", "sidekiq.rb"];
 
@@ -43,5 +42,11 @@ public sealed class LibraryTests(SharedLab shared) : SharedLabTests(shared)
     {
         var answers = await Task.WhenAll(libraries.Select(async library => (library.Name, Said: await ask(library))));
         Assert.All(answers, answer => Assert.True(answer.Said.StartsWith(word, StringComparison.Ordinal), $"{answer.Name}: {answer.Said}"));
+    }
+
+    /// <summary>Celery and Sidekiq combine keys of several hash slots.</summary>
+    public sealed class AnySlotsLab : SharedLab
+    {
+        protected override string[] Settings => ["--Lab:TestdbSlots=any"];
     }
 }
