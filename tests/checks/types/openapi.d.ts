@@ -1368,7 +1368,6 @@ export interface components {
         RepairNeed: "None" | "Unknown" | "Needed";
         ReplicasReport: {
             incomplete: number;
-            leftEarlier?: number;
             total: number;
         };
         Report: {

@@ -15,7 +15,7 @@ import { duration } from "./format.js";
 export function endingFigures(report, { cluster, beganAt }, namesCluster = false) {
   const site = report.sites.find(({ site: name }) => name === cluster);
   if (!site || Date.parse(report.endedAt ?? "") < Date.parse(beganAt)) return null;
-  const { total, refused500, silent504 } = site.requests, { writes } = report;
+  const { total, refused500, silent504 } = site.requests, { writes, replicas } = report;
   const figures = [{ text: downtimeOf(report, site), label: namesCluster ? `shop downtime in ${cluster}` : "shop downtime" }];
   if (total > 0) figures.push({ text: `${count(refused500 + silent504)} of ${count(total)}`, label: "requests failed" });
   // An outage can also lose earlier writes, so their total covers a longer time than that of the requests, and is not shown.
@@ -25,10 +25,7 @@ export function endingFigures(report, { cluster, beganAt }, namesCluster = false
     figures.push({ text: count(writes.lost), label: `${writes.lost === 1 ? "write" : "writes"} lost${missing}` });
   }
   if (writes?.uncounted) figures.push({ text: count(writes.uncounted), label: "more missing, according to cookies" });
-  const { incomplete = 0, total: replicas = 0, leftEarlier = 0 } = report.replicas ?? {};
-  if (incomplete > leftEarlier) {
-    figures.push({ text: `${incomplete - leftEarlier} of ${replicas - leftEarlier}`, label: "replicas not fully counted" });
-  }
+  if (replicas?.incomplete) figures.push({ text: `${replicas.incomplete} of ${replicas.total}`, label: "replicas not fully counted" });
   return figures;
 }
 

@@ -40,7 +40,7 @@ internal static class ReportHeadline
         {
             text += " DemoApp also lost every API server, so its own network may have failed.";
         }
-        if (report.Replicas?.DuringRun is { Incomplete: > 0 } replicas)
+        if (report.Replicas is { Incomplete: > 0 } replicas)
         {
             text += $" A part is missing: {replicas.Incomplete} of {replicas.Total} replicas did not report all requests and writes.";
         }

@@ -11,7 +11,7 @@ internal static class ClusterEvents
     public static IEnumerable<TimelineEvent> Between(ClusterStart before, ClusterStart after, DateTimeOffset at)
     {
         var events = Between(after.Name, before.Values, after.Values, at).ToList();
-        // Some facts have no kind of event, such as a route's status. A new kind would break the generated clients of earlier releases.
+        // Some facts have no kind of event, such as a route's status.
         if (events.Count == 0 && !after.Facts!.IsSameAs(before.Facts!))
         {
             var state = after.Values[EventKind.State];
@@ -27,18 +27,16 @@ internal static class ClusterEvents
         string cluster, ImmutableSortedDictionary<EventKind, string> before, ImmutableSortedDictionary<EventKind, string> after,
         DateTimeOffset at)
     {
-        (before, after) = (WithFaults(before), WithFaults(after));
         foreach (var (kind, value) in after)
         {
-            if (before.TryGetValue(kind, out var old) && old != value)
+            // A stored report may lack a kind that had no value.
+            var old = before.GetValueOrDefault(kind, ClusterValues.None);
+            if (old != value)
             {
                 yield return new(0, at, kind, cluster, Words(kind, old, value), value, StateOf(kind, value));
             }
         }
     }
-
-    private static ImmutableSortedDictionary<EventKind, string> WithFaults(ImmutableSortedDictionary<EventKind, string> values) =>
-        values.ContainsKey(EventKind.Faults) ? values : values.Add(EventKind.Faults, ClusterValues.None);
 
     public static string Words(EventKind kind, string old, string value) => kind switch
     {

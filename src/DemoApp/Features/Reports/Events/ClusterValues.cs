@@ -13,7 +13,7 @@ internal static class ClusterValues
     public const string NoState = "no state yet";
 
     public static ClusterStart Record(ClusterView cluster) =>
-        new(cluster.Name, Of(cluster)) { Health = cluster.Health, Facts = RecordedFacts.From(cluster.Diagnosis.Facts) };
+        new(cluster.Name, Of(cluster)) { Facts = RecordedFacts.From(cluster.Diagnosis.Facts) };
 
     public static ImmutableSortedDictionary<EventKind, string> Of(ClusterView cluster) => new Dictionary<EventKind, string>
     {
@@ -28,9 +28,7 @@ internal static class ClusterValues
         ? Lines(behind.Select(one => $"{one.Target ?? one.Address} {one.Status}")) : None,
         [EventKind.Route] = cluster.Route.Service,
         [EventKind.Faults] = FaultEvents.ToValue(cluster.Faults),
-    }
-    // Earlier releases cannot read a report that has the key Faults, so it is stored only while there is a fault.
-    .Where(value => value is not { Key: EventKind.Faults, Value: None }).ToImmutableSortedDictionary();
+    }.ToImmutableSortedDictionary();
 
     /// <summary>The lines of a value that is a list.</summary>
     public static string[] LinesOf(string value) => value == None ? [] : value.Split('\n');

@@ -17,8 +17,8 @@ internal sealed record RunShare(
     /// <summary>When this replica last saved the ended report, which the others then read.</summary>
     public DateTimeOffset? SavedAt { get; init; }
 
-    /// <summary>How many writes this replica has checked. The share of an earlier release lacks it.</summary>
-    public long? WritesChecked { get; init; }
+    /// <summary>How many writes this replica has checked.</summary>
+    public long WritesChecked { get; init; }
 
     /// <summary>Replaces the report's requests and writes with those of all shares, so that none counts twice.</summary>
     public static Report Merge(Report report, IReadOnlyList<RunShare> shares)
@@ -34,8 +34,7 @@ internal sealed record RunShare(
             Sites = [.. report.Sites.Select(site => MergeTotals(site, [.. bySite[site.Site]]))],
             Seconds = report.Seconds with { Sites = [.. report.Seconds.Sites.Select(site => MergeSeconds(site, bySite[site.Site]))] },
             Writes = ReportBuilder.WritesBetween(writesBefore, writes),
-            WriteCoverage = shares.Any(share => share.WritesChecked is null)
-                ? null : ReportBuilder.CoverageBetween(writesBefore, writes, shares.Sum(share => share.WritesChecked ?? 0)),
+            WriteCoverage = ReportBuilder.CoverageBetween(writesBefore, writes, shares.Sum(share => share.WritesChecked)),
             Events = [.. report.Events, .. findings.Select((finding, n) => finding with { Sequence = last + n + 1 })],
         };
 

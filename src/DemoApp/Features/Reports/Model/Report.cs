@@ -31,15 +31,13 @@ internal sealed record Report(
     /// <summary>The highest that this program reads. Grows when an older program could not read a record any more.</summary>
     public const int Newest = 3;
 
-    /// <summary>The lowest format that has all of its kinds of events: 2 added findings, and 3 added faults.</summary>
-    public int Format =>
-        Events.Any(seen => seen.Kind == EventKind.Faults) || Start.Any(cluster => cluster.Values.ContainsKey(EventKind.Faults)) ? 3
-        : Events.Any(seen => seen.Kind == EventKind.Finding) ? 2 : 1;
+    /// <summary>The version of the record's format.</summary>
+    public int Format { get; } = Newest;
 
     /// <summary>Those that met the outage, with their connections and commands as they were at its end. Older records have none.</summary>
     public ImmutableArray<ApplicationView> Applications { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>The cause as pages show it. The field cause keeps its form, because programs may read it.</summary>
+    /// <summary>The cause as pages show it.</summary>
     public string CauseLabel { get => field ?? Cause; init; }
 
     /// <summary>The same as the field ended, as data.</summary>
@@ -104,13 +102,9 @@ internal sealed record Report(
     }
 }
 
-/// <param name="Total">How many ran during the run, plus leftEarlier. One that has restarted counts twice.</param>
-/// <param name="Incomplete">How many of them died or did not report in time, plus leftEarlier.</param>
-/// <param name="LeftEarlier">It is 1 if writes are uncounted and a replica has left before the run, and otherwise 0.</param>
-internal sealed record ReplicasReport(int Total, int Incomplete, int LeftEarlier = 0)
-{
-    internal ReplicasReport DuringRun => new(Total - LeftEarlier, Incomplete - LeftEarlier);
-}
+/// <param name="Total">How many ran during the run. One that has restarted counts twice.</param>
+/// <param name="Incomplete">How many of them died or did not report in time.</param>
+internal sealed record ReplicasReport(int Total, int Incomplete);
 
 /// <summary>A run in the list of those kept.</summary>
 /// <param name="Id">The report's id.</param>

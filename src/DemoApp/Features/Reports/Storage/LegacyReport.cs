@@ -1,8 +1,10 @@
+using System.Text.Json;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Findings;
 using DemoApp.Features.Reports.Model;
+using DemoApp.Platform.Files;
 
 namespace DemoApp.Features.Reports.Storage;
 
@@ -32,6 +34,18 @@ internal static class LegacyReport
         Events = [.. report.Events.Select(Upgrade)],
     };
 
+    /// <summary>Versions 0.8 to 0.11 counted a replica that had left before the run as an incomplete replica of that run.</summary>
+    public static Report WithoutInventedReplica(Report report, JsonElement stored)
+    {
+        if (report.Replicas is not { } counted || StoredJson.Web.Read<StoredReport>(stored).Replicas is not { LeftEarlier: 1 })
+        {
+            return report;
+        }
+
+        var replicas = new ReplicasReport(counted.Total - 1, counted.Incomplete - 1);
+        return report with { Replicas = replicas.Total > 1 ? replicas : null };
+    }
+
     private static SiteMarks Upgrade(SiteMarks marks) => marks with
     {
         Symptom = marks.NoticedAs?.Split(' ') switch
@@ -58,4 +72,8 @@ internal static class LegacyReport
 
     private static string UpgradeFaults(string value, string cluster) =>
         FaultEvents.ToValue(FaultEvents.Parse(value).Select(fault => fault.WithCaption(cluster)));
+
+    private sealed record StoredReport(StoredReplicas? Replicas);
+
+    private sealed record StoredReplicas(int LeftEarlier = 0);
 }

@@ -33,6 +33,7 @@ internal static partial class ReportJson
             throw new JsonException("The field id must be a time and a cluster, such as 20260102-030405-demo-clustera.");
         }
         CheckFaults(report);
+        report = LegacyReport.WithoutInventedReplica(report, json.RootElement);
         return LegacyFacts.AddTo(json.RootElement.TryGetProperty("causeLabel", out _) ? report : LegacyReport.Upgrade(report));
     }
 

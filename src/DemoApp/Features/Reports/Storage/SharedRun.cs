@@ -15,7 +15,6 @@ internal sealed class SharedRun
     private readonly ReplicaRecord self;
     private readonly RunShare own;
     private readonly DateTimeOffset now;
-    private readonly bool hasPredecessor;
 
     /// <summary>The other replicas that ran during the run. One that has not seen it has no share.</summary>
     private readonly (ReplicaRecord Replica, RunShare? Share)[] peers;
@@ -25,7 +24,6 @@ internal sealed class SharedRun
         (this.self, this.own, this.now) = (self, own, now);
         var present = others.Where(other => other.StartedAt < (own.EndedAt ?? now) && other.IsAliveAt(own.BeganAt));
         peers = [.. present.Select(other => (other, FindShare(other)))];
-        hasPredecessor = others.Any(other => !other.IsAliveAt(own.BeganAt));
     }
 
     public bool IsAlone => peers.Length == 0;
@@ -48,15 +46,13 @@ internal sealed class SharedRun
 
     public Report Merge(Report report)
     {
-        var incomplete = peers.Count(peer => peer.Share?.EndedAt is null && (report.EndedAt is not null || !peer.Replica.IsAliveAt(now)));
-        if (!IsAlone)
+        if (IsAlone)
         {
-            report = RunShare.Merge(WithHandover(report), Shares) with { Id = Id, Replicas = new(peers.Length + 1, incomplete) };
+            return report;
         }
-        // Scripts for earlier releases ask only this field whether a report is complete.
-        return hasPredecessor && report.Writes?.Uncounted > 0
-            ? report with { Replicas = new(peers.Length + 2, incomplete + 1, LeftEarlier: 1) }
-            : report;
+
+        var incomplete = peers.Count(peer => peer.Share?.EndedAt is null && (report.EndedAt is not null || !peer.Replica.IsAliveAt(now)));
+        return RunShare.Merge(WithHandover(report), Shares) with { Id = Id, Replicas = new(peers.Length + 1, incomplete) };
     }
 
     /// <summary>A replica that continues a stored run notes a restart. In a rolling update, another one was counting meanwhile.</summary>

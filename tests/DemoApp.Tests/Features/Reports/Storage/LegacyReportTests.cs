@@ -34,6 +34,23 @@ public sealed class LegacyReportTests
         Assert.Contains("in demo-clustera by 2.0 s", $"{fault["caption"]}", StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("""{"total":2,"incomplete":1,"leftEarlier":1}""", null, null)]
+    [InlineData("""{"total":4,"incomplete":2,"leftEarlier":1}""", 3, 1)]
+    [InlineData("""{"total":2,"incomplete":1,"leftEarlier":0}""", 2, 1)]
+    [InlineData("""{"total":2,"incomplete":1}""", 2, 1)]
+    public void Replica_ThatLeftBeforeTheRun_IsSubtractedOnce(string stored, int? total, int? incomplete)
+    {
+        var json = JsonNode.Parse(ReportJson.Write(Samples.Report()))!;
+        json["replicas"] = JsonNode.Parse(stored);
+
+        var read = ReportJson.Read(json.ToJsonString(), "test");
+        var savedAgain = ReportJson.Read(ReportJson.Write(read), "test");
+
+        Assert.Equal((total, incomplete), (read.Replicas?.Total, read.Replicas?.Incomplete));
+        Assert.Equal(read.Replicas, savedAgain.Replicas);
+    }
+
     private static Report Reopen(Report report)
     {
         var json = JsonNode.Parse(ReportJson.Write(report))!.AsObject();

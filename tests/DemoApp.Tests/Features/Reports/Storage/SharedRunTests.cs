@@ -65,16 +65,16 @@ public sealed class SharedRunTests
     [InlineData(7, 0, 5)]
     [InlineData(2, 0, 0)]
     [InlineData(7, 5, 0)]
-    public void LostWrites_BeyondThoseThatThisReplicaAcknowledged_MakeTheReportIncomplete(int missing, int fromFrame, int uncounted)
+    public void LostWrites_BeyondThoseThatThisReplicaAcknowledged_AreUncounted(int missing, int fromFrame, int uncounted)
     {
         WriteLedger ledger = new(2, [new("anna a", 2, Issued: 9, missing, Lost: missing, Late: 0) { FromFrame = fromFrame }]);
         var run = new SharedRun(Self, Own, [new("replaced", At(-200), At(-90), true, [])], At(63));
 
         var report = run.Merge(Samples.Report("a") with { Writes = ReportBuilder.WritesBetween(default, WriteLedger.Count(ledger)) });
 
-        Assert.Equal((2, uncounted, uncounted > 0), (report.Writes!.Lost, report.Writes.Uncounted!.Value, report.Replicas?.Incomplete > 0));
+        Assert.Equal((2, uncounted), (report.Writes!.Lost, report.Writes.Uncounted!.Value));
+        Assert.Null(report.Replicas);
         Assert.Equal(uncounted > 0, ReportHeadline.Sentence(report).Contains("cookies show 5 more", StringComparison.Ordinal));
-        Assert.DoesNotContain("did not report all requests", ReportHeadline.Sentence(report));
         Assert.Equal(0, ReportBuilder.Join(report with { Writes = new(5, 0, 0, Lost: 5) }, report).Writes!.Uncounted);
     }
 
@@ -89,8 +89,7 @@ public sealed class SharedRunTests
     [Theory]
     [InlineData(0L, null)]
     [InlineData(2L, 0L)]
-    [InlineData(null, 0L)] // An earlier release does not say what it has checked.
-    public void Writes_ThatOneReplicaAcknowledged_MayBeCheckedByAnother(long? checkedByPeer, long? lost)
+    public void Writes_ThatOneReplicaAcknowledged_MayBeCheckedByAnother(long checkedByPeer, long? lost)
     {
         RunShare[] shares = [Own with { Writes = new(4, []), WritesChecked = 0 }, Own with { WritesChecked = checkedByPeer }];
 
