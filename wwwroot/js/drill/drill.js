@@ -1,6 +1,7 @@
 // @ts-check
 // The entry point of /drill: the symptom, the clock, checks, hints and findings while a drill runs, and then its debrief.
 import { createFindingForm } from "../console/guide/finding-form.js";
+import { setPress } from "../console/common/buttons.js";
 import { createSelect } from "../console/common/form-fields.js";
 import { getDrill, getFindings, giveUp, startOperation, takeHint } from "../shared/api.js";
 import { createDiagram } from "../shared/diagram.js";
@@ -21,15 +22,14 @@ const POLL_MS = 500;
 /** @param {string} id */
 const part = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 const diagram = createDiagram(part("diagram")), finding = createFindingForm(rememberFinding), incident = createSelect("Incident");
-const startButton = el("button.button", { type: "submit" });
-const resetButton = el("button.button", { type: "button", onclick: () => void act(startOperation({ kind: "reset" })) }, "Reset the lab");
+const startButton = el("button.button", { type: "button" }), resetButton = el("button.button", { type: "button" }, "Reset the lab");
 /** @type {Drill | null} */
 let drill = null;
 /** @type {ReturnType<typeof subscribe> | null} */
 let live = null;
 /** @type {Round | null} */
 let round = null;
-let isLost = false, isStale = false;
+let isLost = false, isStale = false, isActing = false;
 /** What each part was last drawn from. */
 const drawn = new Map();
 
@@ -37,13 +37,11 @@ part("finding").append(finding.element);
 part("start").append(incident.element, startButton, resetButton);
 const kubeconfig = part("kubeconfig").dataset.line;
 if (kubeconfig) part("kubeconfig").append(el("p.soft", {}, "In your terminal:"), commandList([kubeconfig]));
-part("start").addEventListener("submit", (event) => {
-  event.preventDefault();
-  void act(startOperation({ kind: "drill", incident: parseInt(incident.value(), 10) || null }));
-});
-part("hint").addEventListener("click", () => void act(takeHint()));
-part("give-up").addEventListener("click", () => {
-  if (window.confirm("Give up? This shows the solution and restores the lab.")) void act(giveUp());
+setPress(startButton, () => act(() => startOperation({ kind: "drill", incident: parseInt(incident.value(), 10) || null })));
+setPress(resetButton, () => act(() => startOperation({ kind: "reset" })));
+setPress(part("hint"), () => act(takeHint));
+setPress(part("give-up"), () => {
+  if (window.confirm("Give up? This shows the solution and restores the lab.")) void act(giveUp);
 });
 
 live = subscribe({
@@ -60,17 +58,27 @@ async function poll() {
   const isHidden = live?.feed.hiddenMode;
   const [response, findings] = await Promise.all([getDrill(), isHidden ? getFindings() : null]);
   isLost = !response.ok;
-  if (response.ok) drill = response.body;
+  if (response.ok) {
+    // A refusal is about the state that the drill was in.
+    if (response.body.status !== drill?.status) setNotice(part("error"), "");
+    drill = response.body;
+  }
   if (findings === null) round = null;
   else if (findings.ok) round = findings.body;
   show();
 }
 
-/** @param {Call<unknown>} request */
-async function act(request) {
-  const response = await request;
-  setNotice(part("error"), response.ok ? "" : response.sentence);
-  await poll();
+/** Ignores further presses until the page shows what this one has done. @param {() => Call<unknown>} send */
+async function act(send) {
+  if (isActing) return;
+  isActing = true;
+  try {
+    const response = await send();
+    setNotice(part("error"), response.ok ? "" : response.sentence);
+    await poll();
+  } finally {
+    isActing = false;
+  }
 }
 
 function show() {
