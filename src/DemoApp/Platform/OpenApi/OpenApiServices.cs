@@ -52,5 +52,9 @@ internal static class OpenApiServices
         // Linters want a server. Its URL is empty instead of "/", for which NSwag would drop the constructor's parameter baseUrl.
         .UseSwagger(
             options => options.PreSerializeFilters.Add((document, request) => document.Servers = [new() { Url = request.PathBase }]))
-        .UseSwaggerUI(options => options.SwaggerEndpoint("v1/swagger.json", "DemoApp v1"));
+        .UseSwaggerUI(options =>
+        {
+            options.SwaggerEndpoint("v1/swagger.json", "DemoApp v1");
+            options.InjectJavascript("../js/swagger/open-call.js", type: "module");
+        });
 }
