@@ -133,6 +133,36 @@ public sealed class ConsoleWindowTests(SceneFixture scenes)
         Assert.InRange(button!.Y, header!.Y + header.Height, Windows.UprightPhone.Height);
     }
 
+    [Theory]
+    [InlineData("desk-ending")]
+    [InlineData("talk-takeaways")]
+    public async Task Ending_OnAPhone_BeginsInTheFirstWindow_BeforeTheDiagram(string scene)
+    {
+        await using var console = await scenes.OpenAsync($"console/{scene}");
+
+        await console.ResizeAsync(Windows.UprightPhone);
+
+        var ending = await console.Page.Locator("#ending").BoundingBoxAsync();
+        var diagram = await console.Page.Locator("#diagram").BoundingBoxAsync();
+        Assert.InRange(ending!.Y, 0, Math.Min(diagram!.Y, Windows.UprightPhone.Height));
+    }
+
+    [Theory]
+    [InlineData("desk-break")]
+    [InlineData("talk-break")]
+    [InlineData("desk-watch")]
+    public async Task Buttons_WhileTheConnectionIsLost_AllHaveTheColoursOfADisabledButton(string scene)
+    {
+        await using var console = await scenes.OpenAsync($"console/{scene}");
+
+        await console.DisconnectAsync();
+
+        var colours = await console.Page.Locator(":is(.button, .button-quiet):disabled:visible").EvaluateAllAsync<string[]>(
+            "all => all.map(button => getComputedStyle(button)).map(style => `${style.color} on ${style.backgroundColor}`)");
+        Assert.True(colours.Length > 1);
+        Assert.Single(colours.Distinct());
+    }
+
     [Fact]
     public async Task FilledButton_AfterTheLastLesson_ClosesItsResult()
     {

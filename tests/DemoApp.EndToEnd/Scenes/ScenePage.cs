@@ -50,6 +50,13 @@ internal sealed class ScenePage(IPage page, Viewer viewer, Scene first, Func<Cal
         await page.EvaluateAsync("() => scene.setVisibility('visible')");
     }
 
+    /// <summary>Lets DemoApp be gone for so long that the page has noticed it.</summary>
+    public async Task DisconnectAsync()
+    {
+        await page.EvaluateAsync("() => scene.disconnect()");
+        await AdvanceAsync(seconds: 10);
+    }
+
     public ILocator Button(string name) => page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true });
 
     public ValueTask DisposeAsync() => new(page.CloseAsync());

@@ -5,7 +5,7 @@
   if (window !== window.top) return;
   const RECORDED = /^\/(api\/|stage\/invitation)/, RECORD_SEPARATOR = "\x1e";
   const pending = new Set(), timers = new Map(), subscribers = new Set();
-  let elapsed = 0, serverStart = 0, lastTimer = 0, seed = 1, visibility = "visible", snapshot = null, refreshSeconds = 0;
+  let elapsed = 0, serverStart = 0, lastTimer = 0, seed = 1, visibility = "visible", snapshot = null, refreshSeconds = 0, isDisconnected = false;
 
   localStorage.clear();
   delete window.SharedWorker;
@@ -46,6 +46,7 @@
   const { fetch } = window, { send } = XMLHttpRequest.prototype;
   window.fetch = async (url, options = {}) => {
     const { pathname, search } = new URL(url, location);
+    if (isDisconnected) throw new TypeError("DemoApp is gone.");
     if (!RECORDED.test(pathname)) return track(fetch(url, options));
     const { status, body } = await ask(`${options.method ?? "GET"} ${pathname}${search} ${options.body ?? ""}`.trim());
     if (pathname === "/api/v1/live") body.at = new Date().toISOString();
@@ -73,13 +74,14 @@
   }
 
   async function subscribe(deliver) {
+    if (isDisconnected) return;
     if (snapshot === null) await loadFeed();
     subscribers.add(deliver);
     [snapshot, heartbeat()].forEach(deliver);
   }
 
   const publish = (message) => subscribers.forEach((deliver) => deliver(message));
-  setInterval(() => snapshot && publish(heartbeat()), 1000);
+  setInterval(() => snapshot && !isDisconnected && publish(heartbeat()), 1000);
 
   window.EventSource = class {
     #deliver = (message) => this.onmessage({ data: JSON.stringify(message) });
@@ -132,6 +134,8 @@
       await loadFeed();
       publish(snapshot);
     },
+    /** The feed falls silent, and every call fails. */
+    disconnect() { isDisconnected = true; },
     setVisibility(state) {
       visibility = state;
       document.dispatchEvent(new Event("visibilitychange"));
