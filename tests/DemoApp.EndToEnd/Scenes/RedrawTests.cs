@@ -152,6 +152,7 @@ public sealed class RedrawTests(SceneFixture scenes)
     {
         await using var console = await scenes.OpenAsync(screen);
         await console.Page.EvaluateAsync("() => document.querySelector('link[href$=\"fonts.css\"]').remove()");
+        await console.Page.EvaluateAsync(SceneFonts.Remove);
         await console.ResizeAsync(new(1366, 640));
 
         Assert.Empty(await console.Page.FindFaultsAsync());

@@ -48,6 +48,7 @@ internal sealed class ScenePlayer(Browsers browsers, DemoProgram program)
             await page.WaitForURLAsync("**/admin");
             await page.CloseAsync();
         }
+        await context.AddInitScriptAsync(SceneFonts.Script);
         await context.AddInitScriptAsync(scriptPath: Path.Combine(Repository.Root, "tests", "DemoApp.EndToEnd", "Scenes", "scene-player.js"));
         return context;
     }
