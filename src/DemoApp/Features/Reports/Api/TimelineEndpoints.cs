@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Text.Json;
 using DemoApp.Features.Live;
@@ -21,7 +22,7 @@ internal sealed class TimelineAnswers(EventLog events, SecondLog seconds, Reques
     private const int MostMinutes = SecondLog.Kept / 60;
     private static readonly TimeSpan BandLength = TimeSpan.FromMinutes(15);
     private volatile Written? last;
-    private volatile Replayed? replayed;
+    private readonly ConcurrentDictionary<bool, (long Sequence, int Clusters, ReplayedLog Log)> replayedByIsHidden = [];
 
     /// <param name="minutes">How far back, without <paramref name="after"/>.</param>
     /// <param name="after">Begin of the last second the caller has; only what came later is answered.</param>
@@ -45,7 +46,7 @@ internal sealed class TimelineAnswers(EventLog events, SecondLog seconds, Reques
                 [.. EventsAfter(seen, isHidden).Where(e => after is not null || e.At >= begin)], key.Sequence)
             {
                 Bands = ReadBands(names, time.GetUtcNow()),
-                Start = after is null ? StartAt(begin, isHidden) : null,
+                Start = after is null ? Replay(isHidden).ClustersBefore(begin) : null,
                 StartAt = after is null ? DateTimeOffset.FromUnixTimeSeconds(Math.Max(from, seconds.FirstRecorded ?? now)) : null,
             },
             LiveMessage.Options);
@@ -55,51 +56,32 @@ internal sealed class TimelineAnswers(EventLog events, SecondLog seconds, Reques
 
     private ImmutableArray<SiteBands> ReadBands(ImmutableArray<string> names, DateTimeOffset now)
     {
-        var (sequence, current) = (events.Sequence, replayed);
-        if (current?.Sequence != sequence)
-        {
-            var (clusters, kept) = ReadLog(isHidden: false);
-            replayed = current = new(sequence, ClusterPeriod.List(clusters, kept, 0, double.MaxValue));
-        }
-
+        var periods = Replay(isHidden: false).Periods;
         var columns = SecondColumns.Of(names, seconds.Between((now - BandLength).ToUnixTimeSeconds()));
         var (from, to) = (Math.Max(UnixTime.Seconds(now - BandLength), seconds.FirstRecorded ?? double.MaxValue), UnixTime.Seconds(now));
-        return [.. columns.Sites.Select(site => BandBuilder.Of(site, columns, current.Periods[site.Site].Select(Clip), default))];
+        return [.. columns.Sites.Select(site => BandBuilder.Of(site, columns, periods[site.Site].Select(Clip), default))];
 
         ClusterPeriod Clip(ClusterPeriod period) => period with { From = Math.Max(period.From, from), To = Math.Min(period.To, to) };
     }
 
-    /// <summary>An annotation depends on the earlier events too, so it starts from the oldest one.</summary>
-    private IEnumerable<TimelineEvent> EventsAfter(long seen, bool isHidden)
+    private IEnumerable<TimelineEvent> EventsAfter(long seen, bool isHidden) =>
+        seen >= events.Sequence ? [] : Replay(isHidden).EventsAfter(seen);
+
+    private ReplayedLog Replay(bool isHidden)
     {
-        if (seen >= events.Sequence)
+        // A cluster's first observation changes the baseline without an event.
+        var (sequence, baseline) = (events.Sequence, events.GetBaseline());
+        if (replayedByIsHidden.TryGetValue(isHidden, out var known) && known.Sequence == sequence && known.Clusters == baseline.Count)
         {
-            return [];
+            return known.Log;
         }
 
-        var (clusters, kept) = ReadLog(isHidden);
-        return EventAnnotations.Add(clusters, kept).Where(e => e.Sequence > seen);
-    }
-
-    private ImmutableArray<ClusterStart> StartAt(DateTimeOffset begin, bool isHidden)
-    {
-        var (clusters, kept) = ReadLog(isHidden);
-        foreach (var earlier in kept.Where(e => e.At < begin))
-        {
-            clusters.Apply(earlier);
-        }
-
-        return clusters.Current;
-    }
-
-    private (RecordedClusters Oldest, ImmutableArray<TimelineEvent> Events) ReadLog(bool isHidden)
-    {
-        var start = events.GetBaseline().Values.Select(cluster => isHidden ? HiddenReport.WithoutCause(cluster) : cluster);
+        var start = baseline.Values.Select(cluster => isHidden ? HiddenReport.WithoutCause(cluster) : cluster);
         var kept = isHidden ? HiddenReport.WithoutCause(events.After(0)) : events.After(0);
-        return (new(start, kept.FirstOrDefault()?.At ?? time.GetUtcNow()), kept);
+        var log = new ReplayedLog([.. start], kept.FirstOrDefault()?.At ?? time.GetUtcNow(), kept);
+        replayedByIsHidden[isHidden] = (sequence, baseline.Count, log);
+        return log;
     }
-
-    private sealed record Replayed(long Sequence, ILookup<string, ClusterPeriod> Periods);
 
     private sealed record Written((long, long, long, long, bool, bool) Key, byte[] Bytes);
 }
