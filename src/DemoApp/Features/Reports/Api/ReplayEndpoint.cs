@@ -1,6 +1,5 @@
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Figures;
-using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Pages;
 using DemoApp.Features.Reports.Storage;
 using DemoApp.Platform;
@@ -20,7 +19,7 @@ internal static class ReplayEndpoint
         var shelf = reports.For(http.User);
         http.Response.Headers.CacheControl = "no-store";
         using var timeout = new LinkedTimeout(SearchTimeout, time, http.RequestAborted);
-        id ??= await ChooseAsync(shelf.ReadNewestFirstAsync(timeout.Token));
+        id ??= await ChooseAsync(shelf.ClassifyNewestFirstAsync(timeout.Token));
         if (id is not null)
         {
             return new(ReplayPage.Create($"/api/v1/reports/{Uri.EscapeDataString(id)}?format=json"));
@@ -38,22 +37,21 @@ internal static class ReplayEndpoint
     }
 
     /// <summary>The replay is the fallback for a talk, so an outage that was cut short does not replace one that has every act.</summary>
-    internal static async Task<string?> ChooseAsync(IAsyncEnumerable<Report> newestFirst)
+    internal static async Task<string?> ChooseAsync(IAsyncEnumerable<ClassifiedRun> newestFirst)
     {
-        string? incomplete = null;
+        string? partial = null;
         try
         {
-            await foreach (var report in newestFirst)
+            await foreach (var run in newestFirst)
             {
-                if (report.IsCompleteOutage())
+                if (run.Kind == RunKind.CompleteOutage)
                 {
-                    return report.Id;
+                    return run.Id;
                 }
 
-                // A run may also be a lesson, or a fault or a lost pod that stopped no database.
-                if (report.Lesson is null && report.Sites.Any(site => site.Times.StoppedAt is not null))
+                if (run.Kind == RunKind.PartialOutage)
                 {
-                    incomplete ??= report.Id;
+                    partial ??= run.Id;
                 }
             }
         }
@@ -62,6 +60,6 @@ internal static class ReplayEndpoint
             // What was found until then has to do.
         }
 
-        return incomplete;
+        return partial;
     }
 }

@@ -1,6 +1,7 @@
 using DemoApp.Features.Operations.Api;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Documents;
+using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Pages;
 using DemoApp.Features.Reports.Runs;
@@ -117,7 +118,7 @@ internal static class ReportEndpoints
 
         try
         {
-            return await shelf.ReadNewestFirstAsync(ct).FirstOrDefaultAsync(report => report.Lesson is null, latest, ct);
+            return await shelf.ReadNewestFirstAsync(kind => kind != RunKind.Lesson, ct).FirstOrDefaultAsync(latest, ct);
         }
         catch (OperationRefusedException)
         {

@@ -8,6 +8,9 @@ internal interface IReportStorage
     /// <summary>How long viewers may share the result of one read.</summary>
     TimeSpan CacheLifetime { get; }
 
+    /// <summary>When a report was last saved or deleted, which ends a shared read early. It is null if asking would cost a call.</summary>
+    DateTime? ChangedAt { get; }
+
     /// <summary>Says where a report is, for the log.</summary>
     string Describe(string id);
 

@@ -15,6 +15,8 @@ internal sealed class ReportConfigMaps(ConfigMaps maps) : IReportStorage
 
     public TimeSpan CacheLifetime => TimeSpan.FromSeconds(3);
 
+    public DateTime? ChangedAt => null;
+
     public string Describe(string id) => $"ConfigMap {Prefix}{id}";
 
     public async Task<IEnumerable<ReportEntry>> ListAsync(CancellationToken ct) =>

@@ -12,7 +12,10 @@ internal sealed class ReportFiles(string folder) : IReportStorage
     /// <summary>Windows neither replaces nor deletes a report while a request reads it.</summary>
     private readonly Lock gate = new();
 
-    public TimeSpan CacheLifetime => TimeSpan.Zero;
+    /// <summary>Only an edit in place, which leaves the folder's time as it is, takes this long to show.</summary>
+    public TimeSpan CacheLifetime => TimeSpan.FromSeconds(1);
+
+    public DateTime? ChangedAt => Directory.GetLastWriteTimeUtc(folder);
 
     public string Describe(string id) => $"file {PathOf(id)}";
 

@@ -83,25 +83,40 @@ internal sealed partial class ReportShelf(
         return Shown(await ReadAsync(store.FindCachedAsync(id, cancellationToken)));
     }
 
-    /// <summary>Reads the run that goes on, and then those that have ended. The list has no report that a later release wrote.</summary>
-    public async IAsyncEnumerable<Report> ReadNewestFirstAsync([EnumeratorCancellation] CancellationToken cancellationToken)
+    /// <summary>Lists the run that goes on, and then those that have ended, without reading a stored report again.</summary>
+    /// <exception cref="OperationRefusedException">The store cannot be read. The runs in memory have been listed by then.</exception>
+    public async IAsyncEnumerable<ClassifiedRun> ClassifyNewestFirstAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
         if (VisibleRun is { } page)
         {
-            yield return Shown(writer.BuildCurrent(page))!;
+            yield return ClassifiedRun.From(Shown(writer.BuildCurrent(page))!);
         }
 
-        var list = await ListAvailableAsync(cancellationToken);
-        foreach (var summary in list.Reports)
+        // The current run is stored too, but only so that it can be resumed after a restart.
+        HashSet<string?> listed = [runs.Current?.Run.Id];
+        foreach (var recent in writer.Recent)
         {
-            if (await FindAsync(summary.Id, cancellationToken) is { } report)
+            listed.Add(recent.Id);
+            yield return ClassifiedRun.From(recent);
+        }
+
+        var stored = await ReadAsync(store.ClassifyCachedAsync(cancellationToken));
+        foreach (var run in stored.Where(run => !listed.Contains(run.Id)))
+        {
+            yield return run;
+        }
+    }
+
+    /// <summary>Reads the reports of the wanted kinds, in the order of <see cref="ClassifyNewestFirstAsync"/>.</summary>
+    public async IAsyncEnumerable<Report> ReadNewestFirstAsync(
+        Func<RunKind, bool> isWanted, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        await foreach (var run in ClassifyNewestFirstAsync(cancellationToken))
+        {
+            if (isWanted(run.Kind) && await FindAsync(run.Id, cancellationToken) is { } report)
             {
                 yield return report;
             }
-        }
-        if (!list.IsComplete)
-        {
-            throw Unavailable();
         }
     }
 

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Text.Json;
+using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Model;
 using DemoApp.Platform.Files;
 
@@ -17,6 +18,7 @@ internal sealed partial class ReportStore(IReportStorage? storage, int maxReport
     private readonly ConcurrentDictionary<string, Parsed> parsed = new(StringComparer.Ordinal);
     private readonly Dictionary<string, Task> cachedReads = [];
     private long cacheClearedAt;
+    private DateTime? storageChangedAt;
 
     /// <summary>Also deletes the oldest reports, except those that it cannot read: a person or a later release still can.</summary>
     public async Task SaveAsync(Report report, CancellationToken ct)
@@ -34,6 +36,12 @@ internal sealed partial class ReportStore(IReportStorage? storage, int maxReport
                 await storage.DeleteAsync(old.Id, ct);
             }
         }
+
+        // A folder's time is too coarse to tell two saves apart.
+        lock (cachedReads)
+        {
+            cachedReads.Clear();
+        }
     }
 
     /// <returns>Null if there is none, or if it cannot be read, which the log then says.</returns>
@@ -49,25 +57,20 @@ internal sealed partial class ReportStore(IReportStorage? storage, int maxReport
 
     /// <summary>Lists the readable reports for a viewer, the newest first.</summary>
     /// <exception cref="IOException">None is readable, and a file could not be opened.</exception>
-    public async Task<ImmutableArray<ReportSummary>> ListCachedAsync(CancellationToken ct)
-    {
-        var entries = await CacheAsync("summaries", ParseChangedAsync, ct);
-        var found = entries.Select(entry => parsed.GetValueOrDefault(entry.Id)).OfType<Parsed>().ToArray();
-        ImmutableArray<ReportSummary> summaries = [.. found.Select(report => report.Summary).OfType<ReportSummary>()];
-        if (summaries.IsEmpty && found.FirstOrDefault(report => report.ReadError is not null) is { } failed)
-        {
-            throw new IOException(failed.ReadError);
-        }
-        return summaries;
-    }
+    public async Task<ImmutableArray<ReportSummary>> ListCachedAsync(CancellationToken ct) =>
+        (await CacheAsync("index", BuildIndexAsync, ct)).Summaries;
+
+    /// <inheritdoc cref="ListCachedAsync"/>
+    public async Task<ImmutableArray<ClassifiedRun>> ClassifyCachedAsync(CancellationToken ct) =>
+        (await CacheAsync("index", BuildIndexAsync, ct)).Runs;
 
     /// <summary>Finds a report for a viewer. The id comes from an address, so one that is not listed causes no read.</summary>
     /// <exception cref="NewerFormatException">A later release wrote it.</exception>
     /// <exception cref="IOException">Its file could not be opened.</exception>
     public async Task<Report?> FindCachedAsync(string id, CancellationToken ct)
     {
-        var entries = await CacheAsync("entries", ListEntriesAsync, ct);
-        if (entries.FirstOrDefault(entry => entry.Id == id) is not { } found)
+        var entries = await CacheAsync("entries", async token => (await ListEntriesAsync(token)).ToDictionary(entry => entry.Id), ct);
+        if (!entries.TryGetValue(id, out var found))
         {
             return null;
         }
@@ -88,8 +91,8 @@ internal sealed partial class ReportStore(IReportStorage? storage, int maxReport
         return [.. entries.Where(entry => ReportJson.IsId(entry.Id)).OrderByDescending(entry => entry.Id, StringComparer.Ordinal)];
     }
 
-    /// <summary>Brings the summaries up to date, and returns all entries.</summary>
-    private async Task<ReportEntry[]> ParseChangedAsync(CancellationToken ct)
+    /// <summary>Reads only the reports that have changed since the last index.</summary>
+    private async Task<Index> BuildIndexAsync(CancellationToken ct)
     {
         var entries = await ListEntriesAsync(ct);
         foreach (var changed in entries.Where(entry => FindParsed(entry) is null))
@@ -100,7 +103,14 @@ internal sealed partial class ReportStore(IReportStorage? storage, int maxReport
         {
             parsed.TryRemove(deleted, out _);
         }
-        return entries;
+
+        var found = entries.Select(entry => parsed.GetValueOrDefault(entry.Id)).OfType<Parsed>().ToArray();
+        ImmutableArray<ReportSummary> summaries = [.. found.Select(report => report.Summary).OfType<ReportSummary>()];
+        if (summaries.IsEmpty && found.FirstOrDefault(report => report.ReadError is not null) is { } failed)
+        {
+            throw new IOException(failed.ReadError);
+        }
+        return new(summaries, [.. found.Select(report => report.Run).OfType<ClassifiedRun>()]);
     }
 
     private async Task<Report?> ReadAsync(ReportEntry entry, CancellationToken ct)
@@ -116,7 +126,11 @@ internal sealed partial class ReportStore(IReportStorage? storage, int maxReport
         {
             var text = await storage.ReadAsync(id, ct);
             var report = text is null ? null : ReportJson.Read(text, $"Report {id}");
-            parsed[id] = new(entry.Version, report?.Summarize());
+            if (FindParsed(entry) is null || report is null)
+            {
+                parsed[id] = report is null ? new(entry.Version, Summary: null) : Parsed.From(entry, report);
+            }
+
             unreadable.Remove(name);
             return report;
         }
@@ -157,10 +171,11 @@ internal sealed partial class ReportStore(IReportStorage? storage, int maxReport
     {
         lock (cachedReads)
         {
-            if (time.GetElapsedTime(cacheClearedAt) >= storage?.CacheLifetime)
+            var changedAt = storage?.ChangedAt;
+            if (changedAt != storageChangedAt || time.GetElapsedTime(cacheClearedAt) >= storage?.CacheLifetime)
             {
                 cachedReads.Clear();
-                cacheClearedAt = time.GetTimestamp();
+                (cacheClearedAt, storageChangedAt) = (time.GetTimestamp(), changedAt);
             }
             if (!cachedReads.TryGetValue(key, out var shared))
             {
@@ -175,7 +190,15 @@ internal sealed partial class ReportStore(IReportStorage? storage, int maxReport
     /// <param name="Summary">Null if it cannot be used.</param>
     /// <param name="NewerFormat">The message for a viewer, if a later release wrote it.</param>
     /// <param name="ReadError">Why its file could not be opened.</param>
-    private sealed record Parsed(string Version, ReportSummary? Summary, string? NewerFormat = null, string? ReadError = null);
+    private sealed record Parsed(string Version, ReportSummary? Summary, string? NewerFormat = null, string? ReadError = null)
+    {
+        public ClassifiedRun? Run { get; private init; }
+
+        public static Parsed From(ReportEntry entry, Report report) =>
+            new(entry.Version, report.Summarize()) { Run = ClassifiedRun.From(report) };
+    }
+
+    private sealed record Index(ImmutableArray<ReportSummary> Summaries, ImmutableArray<ClassifiedRun> Runs);
 
     private static partial class Log
     {

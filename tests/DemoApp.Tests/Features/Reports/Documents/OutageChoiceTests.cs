@@ -28,7 +28,8 @@ public sealed class OutageChoiceTests
         Assert.Equal("cut short", await ChooseAsync(Lesson, CutShort, CutShort with { Id = "older" }));
         Assert.Null(await ChooseAsync(Lesson));
 
-        static Task<string?> ChooseAsync(params Report[] newestFirst) => ReplayEndpoint.ChooseAsync(newestFirst.ToAsyncEnumerable());
+        static Task<string?> ChooseAsync(params Report[] newestFirst) =>
+            ReplayEndpoint.ChooseAsync(newestFirst.Select(ClassifiedRun.From).ToAsyncEnumerable());
     }
 
     [Fact]

@@ -55,7 +55,7 @@ public sealed class HiddenReportTests(RunningApplication program) : IClassFixtur
         Report?[] reports =
         [
             await shelf.CurrentAsync(Ct), await shelf.FindAsync(runs.Current!.Run.Id, Ct),
-            await shelf.ReadNewestFirstAsync(Ct).SingleOrDefaultAsync(Ct),
+            await shelf.ReadNewestFirstAsync(_ => true, Ct).SingleOrDefaultAsync(Ct),
         ];
 
         Assert.All(reports, report => Assert.Equal((isServed, null), (report is not null, report?.By)));

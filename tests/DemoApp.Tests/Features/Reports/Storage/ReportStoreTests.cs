@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Storage;
 using DemoApp.Lab.Tests.Database;
@@ -72,6 +73,7 @@ public sealed class ReportStoreTests : IDisposable
         Assert.Equal(damaged, await File.ReadAllTextAsync(PathOf(old.Id), Ct));
 
         await File.WriteAllTextAsync(PathOf(old.Id), ReportJson.Write(old), Ct);
+        clock.Advance(TimeSpan.FromSeconds(1));
         Assert.Equal(2, (await store.ListCachedAsync(Ct)).Length);
     }
 
@@ -100,6 +102,7 @@ public sealed class ReportStoreTests : IDisposable
             await Assert.ThrowsAsync<IOException>(() => store.FindCachedAsync(report.Id, Ct));
         }
 
+        clock.Advance(TimeSpan.FromSeconds(1));
         Assert.Equal(report.Id, Assert.Single(await store.ListCachedAsync(Ct)).Id);
     }
 
@@ -167,6 +170,35 @@ public sealed class ReportStoreTests : IDisposable
         Assert.Empty(await store.ListCachedAsync(Ct));
         Assert.Null(await store.FindCachedAsync(report.Id, Ct));
         Assert.Equal(2, files.Reads);
+    }
+
+    [Fact]
+    public async Task Runs_AreClassified_WithOneReadOfEachReport()
+    {
+        var (files, outage) = (new CountedFiles(folder), RecordedRunTests.Read("runs/report-outage.json.gz") with { Operations = [] });
+        var store = Store(files);
+        await files.WriteAsync(outage with { Id = "20200101-000001-a" }, Ct);
+        await files.WriteAsync(outage with { Id = "20200101-000002-a", Lesson = "break-prepared" }, Ct);
+
+        for (var viewer = 1; viewer <= 3; viewer++)
+        {
+            Assert.Equal(
+                [new("20200101-000002-a", RunKind.Lesson), new ClassifiedRun("20200101-000001-a", RunKind.CompleteOutage)],
+                await store.ClassifyCachedAsync(Ct));
+        }
+        Assert.Equal(2, files.Reads);
+    }
+
+    [Fact]
+    public async Task File_ThatIsCopiedIntoTheFolder_IsListedAtOnce()
+    {
+        var (store, report) = (Store(), Samples.Report());
+        Directory.SetLastWriteTimeUtc(folder, DateTime.UnixEpoch);
+        Assert.Empty(await store.ListCachedAsync(Ct));
+
+        await File.WriteAllTextAsync(PathOf(report.Id), ReportJson.Write(report), Ct);
+
+        Assert.Equal(report.Id, Assert.Single(await store.ListCachedAsync(Ct)).Id);
     }
 
     [Fact]
@@ -248,6 +280,8 @@ public sealed class ReportStoreTests : IDisposable
         public int Reads { get; private set; }
 
         public TimeSpan CacheLifetime => cacheLifetime;
+
+        public DateTime? ChangedAt => null;
 
         public string Describe(string id) => files.Describe(id);
 

@@ -65,7 +65,7 @@ public sealed class ReportWriterTests(RunningApplication program) : IClassFixtur
         Assert.Equal(report.Id, Assert.Single(await shelf.ListAsync(Ct)).Id);
         Assert.Equal((report.Id, report.Id), ((await shelf.FindAsync(report.Id, Ct))?.Id, (await shelf.CurrentAsync(Ct))?.Id));
         // Whoever looks for an earlier outage must not conclude that there was none.
-        await Assert.ThrowsAsync<OperationRefusedException>(async () => await shelf.ReadNewestFirstAsync(Ct).ToListAsync(Ct));
+        await Assert.ThrowsAsync<OperationRefusedException>(async () => await shelf.ReadNewestFirstAsync(_ => true, Ct).ToListAsync(Ct));
 
         File.Delete(folder);
         await Until.SeenAsync("the saved report", () => Tick(() => store.FindAsync(report.Id, Ct)), saved => saved?.Status == "ended");
