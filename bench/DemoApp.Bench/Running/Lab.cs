@@ -1,3 +1,5 @@
+using System.Net.Http.Json;
+using System.Text.Json.Nodes;
 using k8s;
 using k8s.Models;
 
@@ -45,6 +47,30 @@ internal sealed class Lab(int clusters = 2, double pace = 1, string? program = n
             await Server.WaitForPageAsync(Page(n), ct);
             await Server.WaitUntilAsync("the kubeconfig", () => Task.FromResult(File.Exists(Kubeconfig)), ct);
             await WaitForStateAsync(n, "Running", ct);
+        }
+    }
+
+    public HttpClient CreatePresenter() =>
+        new() { BaseAddress = Server.Address, DefaultRequestHeaders = { Authorization = new("Bearer", Passcode) } };
+
+    /// <summary>Starts an operation, and throws unless it succeeds.</summary>
+    public async Task RunOperationAsync(object request, CancellationToken ct)
+    {
+        using var http = CreatePresenter();
+        using var response = await http.PostAsJsonAsync("/api/v1/operations", request, ct);
+        var operation = await response.Content.ReadFromJsonAsync<JsonNode>(ct);
+        if (response.IsSuccessStatusCode)
+        {
+            await Server.WaitUntilAsync($"the end of {request}", async () =>
+            {
+                await Runs.WaitAsync(0.1, ct);
+                operation = await http.GetFromJsonAsync<JsonNode>(response.Headers.Location, ct);
+                return operation!["finishedAt"] is not null;
+            }, ct);
+        }
+        if (!"succeeded".Equals($"{operation!["status"]}", StringComparison.OrdinalIgnoreCase))
+        {
+            throw new InvalidOperationException($"{request} did not succeed: {operation}");
         }
     }
 
