@@ -32,13 +32,12 @@ internal static class SignInEndpoints
         }).WithTags("Presenter").WithSummary("Returns whether the caller is signed in as the presenter.");
     }
 
-    /// <param name="page">drill leads to the drill's page instead of the console.</param>
-    private static async Task<IResult> SignInPageAsync(HttpContext http, PresenterKeys keys, string? token, string? page)
+    private static async Task<IResult> SignInPageAsync(HttpContext http, PresenterKeys keys, string? token)
     {
-        var next = TypedResults.LocalRedirect(page == "drill" ? "~/drill" : "~/admin");
+        var target = SignInTarget.From(http.Request);
         if (http.User.IsPresenter())
         {
-            return next;
+            return target.Redirect();
         }
         if (token is null)
         {
@@ -53,7 +52,7 @@ internal static class SignInEndpoints
         }
         await http.BeginSessionAsync(Presenter.AnyName, mark);
         // Clicked in a chat, a redirect would still count as a visit from there, which the presenter's cookie does not go along with.
-        return OwnPages.Sent(http.Request) ? next : SignInPages.SignedIn;
+        return OwnPages.Sent(http.Request) ? target.Redirect() : SignInPages.SignedIn(target);
     }
 
     private static async Task<IResult> SignInAsync(
@@ -90,7 +89,7 @@ internal static class SignInEndpoints
         }
         await http.BeginSessionAsync(Presenter.AnyName);
         browsers.Remember(http);
-        return TypedResults.LocalRedirect("~/admin");
+        return SignInTarget.From(http.Request).Redirect();
     }
 
     /// <summary>Signs in, whichever way the presenter was known.</summary>

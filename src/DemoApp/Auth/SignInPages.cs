@@ -6,8 +6,8 @@ namespace DemoApp.Auth;
 /// <summary>The sign-in form, and the page that follows it.</summary>
 internal static class SignInPages
 {
-    /// <summary>Leads on to the console.</summary>
-    public static IResult SignedIn => new HtmlResult(SignedInPage.Create());
+    /// <summary>Leads on to the target.</summary>
+    public static IResult SignedIn(SignInTarget target) => new HtmlResult(SignedInPage.Create(target));
 
     /// <param name="error">What went wrong, shown above the form; null: nothing.</param>
     public static IResult SignIn(HttpContext http, string? error, int status)

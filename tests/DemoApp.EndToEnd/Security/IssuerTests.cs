@@ -47,6 +47,9 @@ public sealed class IssuerTests
         await page.OpenMenuAsync();
         await Expect(leave).ToBeVisibleAsync();
 
+        await page.GotoAsync($"{program.Address}admin/sign-in/issuer?page=drill");
+        await page.WaitForURLAsync("**/drill");
+
         issuer.Refusal = "Invalid parameter: redirect_uri";
         await page.GotoAsync($"{program.Address}admin/sign-in/issuer");
         await Expect(page.GetByRole(AriaRole.Alert)).ToContainTextAsync(

@@ -48,7 +48,8 @@ internal static partial class IssuerSignIn
         o.Events.OnTicketReceived = arrived =>
         {
             arrived.HandleResponse();
-            return ArriveAsync(arrived.HttpContext, issuer, arrived.Principal!);
+            var target = SignInTarget.Parse(arrived.Properties?.GetString(SignInTarget.Parameter));
+            return ArriveAsync(arrived.HttpContext, issuer, arrived.Principal!, target);
         };
         o.Events.OnRemoteFailure = failed =>
         {
@@ -70,7 +71,9 @@ internal static partial class IssuerSignIn
     {
         try
         {
-            await http.ChallengeAsync(Scheme);
+            var properties = new AuthenticationProperties();
+            properties.SetString(SignInTarget.Parameter, http.Request.Query[SignInTarget.Parameter]);
+            await http.ChallengeAsync(Scheme, properties);
             return Results.Empty;
         }
         catch (Exception e) when (!http.Response.HasStarted && !http.RequestAborted.IsCancellationRequested
@@ -93,7 +96,7 @@ internal static partial class IssuerSignIn
             ? failure.Data["error_description"] is string { Length: > 0 } description ? $"{code}: {description}" : code
             : null;
 
-    private static async Task ArriveAsync(HttpContext http, IssuerOptions issuer, ClaimsPrincipal user)
+    private static async Task ArriveAsync(HttpContext http, IssuerOptions issuer, ClaimsPrincipal user, SignInTarget target)
     {
         var name = IssuerOptions.NameOf(user);
         if (!issuer.IsPresenter(user))
@@ -106,7 +109,7 @@ internal static partial class IssuerSignIn
         }
         await http.BeginSessionAsync(name);
         // A redirect would still count as a visit from the issuer's site, which the presenter's cookie does not go along with.
-        await SignInPages.SignedIn.ExecuteAsync(http);
+        await SignInPages.SignedIn(target).ExecuteAsync(http);
     }
 
     private static partial class Log
