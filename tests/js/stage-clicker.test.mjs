@@ -24,8 +24,8 @@ class Element {
 
 const BREAKING = { begunAt: iso(1) };
 
-/** Opens a stage that is not signed in, presses forward on it, and lets the test set the time. */
-async function refusedStage(context) {
+/** Opens a stage that is not signed in, and lets the test set the time. */
+function openStage(context) {
   let second = 0;
   context.mock.method(performance, "now", () => second * 1000);
   context.mock.method(globalThis, "fetch", async () => Response.json({ presenter: false }));
@@ -47,10 +47,24 @@ async function refusedStage(context) {
     return head.text.textContent;
   }
 
+  return { captionAt, pressForward };
+}
+
+/** Opens a stage during a talk, and presses forward on it. */
+async function refusedStage(context) {
+  const { captionAt, pressForward } = openStage(context);
   captionAt(0);
   assert.match(await pressForward(), /Sign in/);
   return { captionAt, pressForward };
 }
+
+test("Preview_AfterATestOfTheClicker_EndsWhenTheTalkStarts", async (context) => {
+  const { captionAt, pressForward } = openStage(context);
+  const healthy = captionAt(0, {}, "cancelled");
+  assert.match(await pressForward(), /^Preview of Break/);
+  assert.match(captionAt(1, {}, "cancelled"), /^Preview of Break/);
+  assert.equal(captionAt(2), healthy);
+});
 
 test("SignInNotice_WhileNothingHappens_StaysForSixSeconds", async (context) => {
   const { captionAt } = await refusedStage(context);

@@ -38,6 +38,20 @@ public sealed class ConsoleCallsTests(SceneFixture scenes)
         }
     }
 
+    [Theory]
+    [InlineData("talk-healthy", "break")]
+    [InlineData("talk-watch", "federate")]
+    public async Task Forward_InATalk_NamesTheActThatTheConsoleAnnounces(string scene, string act)
+    {
+        await using var console = await scenes.OpenAsync($"console/{scene}");
+        await console.AdvanceAsync(seconds: 3);
+
+        await console.Page.Keyboard.PressAsync("ArrowRight");
+        await console.AdvanceAsync(seconds: 1);
+
+        Assert.EndsWith($"/next?act={act}", Assert.Single(console.Commands).Url, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Invitation_AfterARestart_IsReadAgain_AndItsAdviceIsShown()
     {

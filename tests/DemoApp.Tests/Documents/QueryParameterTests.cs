@@ -123,6 +123,32 @@ public sealed class QueryParameterTests(ApplicationWithHistory history) : IClass
             (await GetAsync($"/api/v1/timeline{query}"))["events"]!.AsArray().Select(change => (long)change!["sequence"]!);
     }
 
+    [Fact]
+    [CiTier]
+    [Trait(Query, "POST /api/v1/operations/{id}/next?act")]
+    public async Task Act_LetsAPressStartOnlyThatAct()
+    {
+        await using var program = new RunningApplication();
+        await program.InitializeAsync();
+        using var presenter = program.Client(presenter: true);
+        using var started = await Until.SeenAsync(
+            "the talk's start", () => presenter.PostAsJsonAsync("/api/v1/operations", new { kind = "story", pause = "next" }, Ct),
+            response => response.IsSuccessStatusCode);
+        var talk = started.Headers.Location!;
+        await Until.SeenAsync(
+            "the wait for the break", () => presenter.GetFromJsonAsync<JsonNode>(talk, Ct), now => $"{now!["story"]!["next"]}" == "break");
+
+        Assert.Equal("act must be one of healthy, break, watch, federate, repair, reset.", $"{(await PressAsync("2"))["detail"]}");
+        Assert.Null((await PressAsync("healthy"))["story"]!["nextAt"]);
+        Assert.NotNull((await PressAsync("break"))["story"]!["nextAt"]);
+
+        async Task<JsonNode> PressAsync(string act)
+        {
+            using var response = await presenter.SendAsync(HttpMethod.Post, $"{talk}/next?act={act}");
+            return (await response.Content.ReadFromJsonAsync<JsonNode>(Ct))!;
+        }
+    }
+
     public void Dispose() => client.Dispose();
 
     private async Task<JsonNode> GetAsync(string path) => (await client.GetFromJsonAsync<JsonNode>(path, Ct))!;

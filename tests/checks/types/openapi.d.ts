@@ -2894,7 +2894,9 @@ export interface operations {
     };
     postOperationsNext: {
         parameters: {
-            query?: never;
+            query?: {
+                act?: string;
+            };
             header?: never;
             path: {
                 id: string;
@@ -2909,6 +2911,14 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["OperationView"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
                 };
             };
             401: {

@@ -2,7 +2,7 @@
 import { rooted } from "./root.js";
 
 /** @import { Call, Drill, Finding, FindingReceipt, GetJson, Lessons, Me, Operation } from "../../../tests/checks/types/api.js" */
-/** @import { OperationRequest, Plan, Refresh, Report, Round, SetupReport, StopAnswer } from "../../../tests/checks/types/api.js" */
+/** @import { OperationRequest, Plan, Refresh, Report, Round, SetupReport, StopAnswer, Story } from "../../../tests/checks/types/api.js" */
 
 let notifyUnauthorized = () => {};
 
@@ -53,9 +53,13 @@ export function cancelOperation(id) {
   return call(`/api/v1/operations/${encodeURIComponent(id)}/cancel`, { method: "POST" });
 }
 
-/** word: "pause" or "next". @returns {Call<Operation>} */
-export function tellStory(id, word) {
-  return call(`/api/v1/operations/${encodeURIComponent(id)}/${word}`, { method: "POST" });
+/**
+ * A press of forward names the act that the page shows as the next one, so the server can ignore it if the page lags.
+ * @param {Story} operation @param {"next" | "pause" | "resume"} command @returns {Call<Operation>}
+ */
+export function tellStory({ id, story }, command) {
+  const query = command === "next" ? `?act=${story.next}` : "";
+  return call(`/api/v1/operations/${encodeURIComponent(id)}/${command}${query}`, { method: "POST" });
 }
 
 /** The plan of what takes an operation back. @returns {Call<Plan>} */

@@ -91,12 +91,12 @@ export function createStageActs(head) {
       refusedAt = -Infinity;
       return show();
     }
-    const pressedOn = screen, isSignedOut = (await whoAmI())?.presenter === false;
+    const pressedOn = screen, pressedIn = story, isSignedOut = (await whoAmI())?.presenter === false;
     refusedAt = isSignedOut ? performance.now() : -Infinity;
     show();
     // The press is dropped if the screen that it was meant for has gone meanwhile.
     if (isSignedOut || pressedOn !== screen) return;
-    await (isTold(story) ? tellStory(story.id, command) : clicker.send(command));
+    await (isTold(pressedIn) ? tellStory(pressedIn, command) : clicker.send(command));
   }
 
   function turn(step) {
@@ -115,7 +115,8 @@ export function createStageActs(head) {
       witness.show(story);
       // The presenter has moved the story from the console, so the sign-in notice must not cover what the room should read.
       if (act !== now || story?.status !== statusBefore || screen !== screenBefore) refusedAt = -Infinity;
-      if (act !== now) told = now = act;
+      // A preview ends when the room moves on, and when a story or an ending takes the clicker over.
+      if (act !== now || isTold(story) || screen !== screenBefore) told = now = act;
       hasActs = feed.clusters.every((cluster) => cluster.kubernetes !== false);
       urgent = false;
       show();

@@ -36,9 +36,10 @@ export function createGuideControls(hosts, { onChoice }) {
 
   /** @param {"next" | "pause" | "resume" | "stop" | "wait"} command */
   function tell(command) {
-    const id = shown?.room.story?.id;
+    const story = shown?.room.story;
+    if (!story) return;
     if (command === "wait") next.markCue();
-    else void send(command === "stop" ? cancelOperation(id) : tellStory(id, command));
+    else void send(command === "stop" ? cancelOperation(story.id) : tellStory(story, command));
   }
 
   /** @param {Press} press */
