@@ -66,11 +66,12 @@ internal sealed record OutageStatus(OutagePhase Phase, Act Act, string? Cluster,
     private static OutageState FindOutage(ObservedState world)
     {
         var observed = world.FindOutage();
-        if (world.Running.Select(operation => operation.Story).OfType<StoryView>().FirstOrDefault() is not { } story)
+        if (world.Running.FirstOrDefault(operation => operation.Story is not null) is not { } running)
         {
             return observed;
         }
-        var own = StoryPosition.Locate(story.Act, world.Names.FirstOrDefault(name => name == story.Cluster) ?? observed.Cluster!, world);
+        var story = Story.From(running);
+        var own = StoryPosition.Locate(story, world.Names.FirstOrDefault(name => name == story.Cluster) ?? observed.Cluster!, world);
         var hasIncident = world.Diagnose(observed.Cluster!).OpenIncident is not null;
         return own with { Cluster = hasIncident ? observed.Cluster : own.Cluster, Ending = null };
     }

@@ -127,7 +127,9 @@ internal sealed class Agreement
         var alone = cluster is null ? act : OutageState.Find([cluster], world.Interventions, world.Now).Act;
         var isInOutage = cluster?.OpenIncident is not null && story!.Act is not (Act.Healthy or Act.Reset);
         var waitsNeedlessly = cluster?.Phase == ClusterPhase.AwaitingRepair && story!.Next == Act.Watch;
-        if (story is null || (story.Position == act && (!isInOutage || act == alone) && !waitsNeedlessly) || !world.Names.All(world.IsSeen))
+        var hasStartedAct = story is { Operation: not null } && story.Next == act;
+        var fitsCluster = !isInOutage || act == alone || hasStartedAct;
+        if (story is null || (story.Position == act && fitsCluster && !waitsNeedlessly) || !world.Names.All(world.IsSeen))
         {
             storyDiffersSince = null;
             return;

@@ -76,6 +76,17 @@ public sealed class StoryPositionTests
     }
 
     [Fact]
+    public void Talk_AfterThePressForTheBreak_IsInThatAct_WhileTheDatabaseStillServes()
+    {
+        var talk = InActOne();
+
+        talk.Send(StoryCommand.Next);
+        talk.Tick();
+
+        Assert.Equal((OperatorStep.Patched, Act.Healthy, Act.Break), (talk.Phase, talk.Story.Act, talk.Story.Position));
+    }
+
+    [Fact]
     public void Talk_AfterAStallInActOne_StillHasItsBreakAhead()
     {
         var talk = InActOne();
@@ -140,7 +151,7 @@ public sealed class StoryPositionTests
     private static bool PositionFits(SimulatedTalk talk) => talk.Phase switch
     {
         OperatorStep.Serving => talk.Story.Position is Act.Healthy or Act.Repair or Act.Reset,
-        OperatorStep.Patched => talk.Story.Position is Act.Healthy or Act.Break,
+        OperatorStep.Patched => talk.Story.Position == Act.Break,
         _ when talk.IsFailedOver && talk.Incident!.FailedOver => talk.Story.Position == Act.Federate,
         OperatorStep.NoPods => talk.Story.Position == Act.Break,
         _ => talk.Story.Position == Act.Watch,
