@@ -1,4 +1,3 @@
-using System.Text;
 using DemoApp.Platform.Edge;
 
 namespace DemoApp.Composition;
@@ -17,7 +16,7 @@ internal sealed class DryRunMiddleware(RequestDelegate next)
             return next(http);
         }
 
-        var name = DryRun.Find(request) ?? FindInBody(request);
+        var name = DryRun.Find(request) ?? FindInForm(request);
         if (name is null)
         {
             return next(http);
@@ -46,21 +45,6 @@ internal sealed class DryRunMiddleware(RequestDelegate next)
         return startsOperation || undoesOperation || segments is ["LESSONS", _];
     }
 
-    /// <summary>Looks at the top-level fields, because several endpoints ignore unknown fields or their whole body.</summary>
-    private static string? FindInBody(HttpRequest request)
-    {
-        if (RequestBodyMiddleware.HasOwnProtocol(request))
-        {
-            return null;
-        }
-        if (!request.HasFormContentType)
-        {
-            return DryRun.Find(RequestBody.From(request.HttpContext));
-        }
-
-        // curl -d labels JSON as a form, so the whole document arrives as a field's name.
-        var documents = request.Form.Keys.Where(key => key.Contains('{', StringComparison.Ordinal))
-            .Select(key => RequestBody.Parse(Encoding.UTF8.GetBytes(key)));
-        return DryRun.Find(request.Form) ?? documents.Select(DryRun.Find).OfType<string>().FirstOrDefault();
-    }
+    /// <summary>The forms of the pages ignore unknown fields. <see cref="ApiValidationMiddleware"/> refuses those of a JSON body.</summary>
+    private static string? FindInForm(HttpRequest request) => request.HasFormContentType ? DryRun.Find(request.Form) : null;
 }

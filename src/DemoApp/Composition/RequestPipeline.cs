@@ -35,7 +35,7 @@ internal static class RequestPipeline
         // OpenID Connect reads a form here, which RequestBodyMiddleware has validated.
         app.UseAuthentication();
         app.UseAuthorization();
-        app.UseMiddleware<QueryValidationMiddleware>();
+        app.UseMiddleware<ApiValidationMiddleware>();
         app.UseMiddleware<StartupGateMiddleware>();
         app.UseOpenApiDocument();
         app.UseMiddleware<HiddenStoryMiddleware>();

@@ -154,7 +154,7 @@ public sealed class ApiContractTests(RunningApplication program) : IClassFixture
                 .Replace("{site}", "{cluster}", StringComparison.Ordinal);
             var body = call.Path.Split('/')[^1] switch
             {
-                "operations" or "plan" => new JsonObject { ["kind"] = "break", ["cluster"] = "demo-clustera" },
+                "operations" or "plan" when NeedsNoId(call) => new JsonObject { ["kind"] = "break", ["cluster"] = "demo-clustera" },
                 "cart" => new JsonObject { ["product"] = "mug" },
                 "refresh" => new JsonObject { ["seconds"] = 5 },
                 _ => new JsonObject(),

@@ -1,39 +1,26 @@
-using System.Text;
 using Microsoft.Net.Http.Headers;
 
 namespace DemoApp.Platform.Edge;
 
 internal static class ContentTypes
 {
-    /// <summary>HTTP allows a charset in quotes, and empty parameters. The framework's JSON reader accepts neither.</summary>
-    /// <exception cref="BadHttpRequestException">415: the charset is unknown.</exception>
-    public static string Normalize(string type)
+    /// <summary>Returns the type with the one spelling of its charset that the framework's readers accept.</summary>
+    /// <exception cref="BadHttpRequestException">415: the body has another charset than UTF-8.</exception>
+    public static string RequireUtf8(string type, bool hasBody)
     {
-        if (!type.Contains(';', StringComparison.Ordinal))
+        if (!MediaTypeHeaderValue.TryParse(type, out var parsed) || !parsed.Charset.HasValue)
         {
             return type;
         }
 
-        var parts = type.Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-        if (!MediaTypeHeaderValue.TryParse(type, out var parsed) && !MediaTypeHeaderValue.TryParse(string.Join(';', parts), out parsed))
-        {
-            return type;
-        }
-
-        parsed.Charset = FindEncoding(HeaderUtilities.UnescapeAsQuotedString(parsed.Charset).ToString()).WebName;
-        return parsed.ToString();
-    }
-
-    private static Encoding FindEncoding(string charset)
-    {
-        try
-        {
-            return charset.Length == 0 ? Encoding.UTF8 : Encoding.GetEncoding(charset);
-        }
-        catch (Exception e) when (e is ArgumentException or NotSupportedException)
+        var charset = string.Concat(parsed.Charset.Value.Where(char.IsLetterOrDigit)).ToUpperInvariant();
+        if (hasBody && charset is not ("UTF8" or ""))
         {
             throw new BadHttpRequestException(
                 "The charset in Content-Type is not supported. Send UTF-8.", StatusCodes.Status415UnsupportedMediaType);
         }
+
+        parsed.Charset = "utf-8";
+        return parsed.ToString();
     }
 }

@@ -1,6 +1,5 @@
 using System.Collections.Frozen;
 using System.Text.Json;
-using DemoApp.Platform.Settings;
 using Microsoft.Extensions.Primitives;
 
 namespace DemoApp.Platform.Edge;
@@ -15,8 +14,11 @@ internal static class DryRun
     /// <summary>These values switch a dry run off. kubectl uses "none".</summary>
     private static readonly FrozenSet<string> Off = FrozenSet.Create(StringComparer.OrdinalIgnoreCase, "false", "0", "no", "off", "none");
 
-    /// <summary>Ignores case and punctuation. Any value but an explicit "off" counts, also an empty one.</summary>
-    public static bool IsAskedBy(string name, string? value) => Names.Contains(Normalize(name)) && IsOn(value);
+    /// <summary>Ignores case and punctuation.</summary>
+    public static bool IsName(string name) => Names.Contains(Normalize(name));
+
+    /// <summary>Any value but an explicit "off" counts, also an empty one.</summary>
+    public static bool IsAskedBy(string name, string? value) => IsName(name) && IsOn(value);
 
     public static bool IsAskedBy(string name, JsonElement value) => value.ValueKind != JsonValueKind.Null && IsAskedBy(name, $"{value}");
 
@@ -27,32 +29,8 @@ internal static class DryRun
     public static string? Find(IEnumerable<KeyValuePair<string, StringValues>> fields) =>
         fields.FirstOrDefault(field => field.Value.Any(value => IsAskedBy(field.Key, value))).Key;
 
-    public static string? Find(RequestBody body) =>
-        body.Fields.FirstOrDefault(field => field.Value is not null && IsAskedBy(field.Name, field.Value))?.Name;
-
     /// <summary>Returns whether a page view must write nothing: it is a HEAD request, or asks for a dry run.</summary>
     public static bool IsReadOnly(this HttpContext http) => http.IsHeadRequest() || Find(http.Request) is not null;
-
-    /// <summary>Returns the name of a query parameter that would ask for a dry run if it were spelt correctly, or null.</summary>
-    public static string? FindMisspelt(IQueryCollection query) =>
-        query.FirstOrDefault(parameter => IsMisspelt(Normalize(parameter.Key)) && parameter.Value.Any(IsOn)).Key;
-
-    /// <summary>
-    /// Most names are one letter away from an ordinary word, as plan is from play, so only swapped letters count as a typo in those.
-    /// </summary>
-    private static bool IsMisspelt(string word)
-    {
-        if (Names.Contains(word))
-        {
-            return false;
-        }
-
-        return Spelling.Distance(word, "validateonly") <= 2 || Spelling.Distance(word, "dryrun") == 1
-            || Names.Any(name => HasSwappedLetters(word, name));
-    }
-
-    private static bool HasSwappedLetters(string word, string name) =>
-        word.Length == name.Length && Spelling.Distance(word, name) <= 2 && word.Order().SequenceEqual(name.Order());
 
     private static string? FindInHeaders(IHeaderDictionary headers)
     {
@@ -81,5 +59,5 @@ internal static class DryRun
 
     private static string Normalize(string name) => string.Concat(name.Where(char.IsLetter).Select(char.ToLowerInvariant));
 
-    public static bool IsOn(string? value) => !Off.Contains(value?.Trim() ?? "");
+    private static bool IsOn(string? value) => !Off.Contains(value?.Trim() ?? "");
 }

@@ -5,9 +5,9 @@ using System.Text.Json;
 namespace DemoApp.Platform.Edge;
 
 /// <summary>What the checks of a request know about its body. <see cref="RequestBodyMiddleware"/> provides it.</summary>
-/// <param name="Fields">The top-level fields. If one of them is not valid Unicode, these are the fields before it.</param>
-/// <param name="IsMalformed">Whether the body is anything but a whole JSON object. The endpoint reports that itself.</param>
-internal sealed record RequestBody(string Text, ImmutableArray<JsonField> Fields, bool IsMalformed)
+/// <param name="Fields">The names of the top-level fields, each as often as it was sent. Empty if the body is malformed.</param>
+/// <param name="IsMalformed">Whether there is a body, and it is anything but a whole JSON object.</param>
+internal sealed record RequestBody(string Text, ImmutableArray<string> Fields, bool IsMalformed)
 {
     public static RequestBody Empty { get; } = new("", [], IsMalformed: false);
 
@@ -18,41 +18,24 @@ internal sealed record RequestBody(string Text, ImmutableArray<JsonField> Fields
 
     public static RequestBody Parse(ReadOnlySpan<byte> bytes)
     {
+        if (bytes.IsEmpty)
+        {
+            return Empty;
+        }
         if (bytes.StartsWith(Encoding.UTF8.Preamble))
         {
             bytes = bytes[Encoding.UTF8.Preamble.Length..];
         }
 
         var text = Encoding.UTF8.GetString(bytes);
-        List<JsonField> fields = [];
         try
         {
-            foreach (var property in JsonElement.Parse(bytes).EnumerateObject())
-            {
-                fields.Add(JsonField.From(property));
-            }
-            return new(text, [.. fields], IsMalformed: false);
+            return new(text, [.. JsonElement.Parse(bytes).EnumerateObject().Select(field => field.Name)], IsMalformed: false);
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException)
         {
-            // JsonElement throws InvalidOperationException if the root is not an object, or if a string is not valid Unicode.
-            return new(text, [.. fields], IsMalformed: true);
+            // JsonElement throws InvalidOperationException if the root is not an object, or if a name is not valid Unicode.
+            return new(text, [], IsMalformed: true);
         }
-    }
-}
-
-/// <param name="Value">The value as text, or null for JSON's null.</param>
-/// <param name="Items">The items of an array as text. Any other value is its own only item.</param>
-internal sealed record JsonField(string Name, string? Value, ImmutableArray<string> Items)
-{
-    public static JsonField From(JsonProperty property)
-    {
-        var (name, value) = (property.Name, property.Value);
-        return value.ValueKind switch
-        {
-            JsonValueKind.Null => new(name, null, []),
-            JsonValueKind.Array => new(name, $"{value}", [.. value.EnumerateArray().Select(item => $"{item}")]),
-            _ => new(name, $"{value}", [$"{value}"]),
-        };
     }
 }

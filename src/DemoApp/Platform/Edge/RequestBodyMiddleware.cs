@@ -4,7 +4,7 @@ namespace DemoApp.Platform.Edge;
 
 /// <summary>
 /// Reads a request's body for every later check: a form into <see cref="HttpRequest.Form"/>, and anything else into
-/// <see cref="RequestBody"/>. A malformed form gets 400 and an unknown charset gets 415, because in a handler they would end as 500.
+/// <see cref="RequestBody"/>. A malformed form gets 400 and a charset other than UTF-8 gets 415.
 /// </summary>
 internal sealed class RequestBodyMiddleware(RequestDelegate next)
 {
@@ -21,7 +21,7 @@ internal sealed class RequestBodyMiddleware(RequestDelegate next)
     }
 
     /// <summary>The bodies of MCP and SignalR belong to those protocols. McpToolFilter checks the arguments of a tool call.</summary>
-    public static bool HasOwnProtocol(HttpRequest request) =>
+    private static bool HasOwnProtocol(HttpRequest request) =>
         request.Path.StartsWithSegments("/mcp") || request.Path.StartsWithSegments("/hubs");
 
     private async Task ReadAsync(HttpContext http)
@@ -34,7 +34,7 @@ internal sealed class RequestBodyMiddleware(RequestDelegate next)
         }
         if (request.ContentType is { } type)
         {
-            request.ContentType = ContentTypes.Normalize(type);
+            request.ContentType = ContentTypes.RequireUtf8(type, hasBody: !IsEmpty(request));
         }
 
         if (request.HasFormContentType)

@@ -39,7 +39,14 @@ internal static class JsonErrors
     public static string DescribeBody(Type body) =>
         $"The body must be a JSON object. Its fields are: {string.Join(", ", GetFields(body).Select(field => field.Name))}.";
 
-    /// <summary>A misspelt field is the likely cause of a refusal.</summary>
+    /// <summary>The serializer ignores the case of a name, and would silently take the last value.</summary>
+    /// <returns>A sentence that names the first field that the body has more than once, or null.</returns>
+    public static string? DescribeRepeatedField(RequestBody body)
+    {
+        var repeated = body.Fields.CountBy(name => name, StringComparer.OrdinalIgnoreCase).Where(count => count.Value > 1);
+        return repeated.Select(count => $"The body has the field '{count.Key}' more than once. Send it once.").FirstOrDefault();
+    }
+
     /// <returns>A sentence that names the first field that the endpoint's type does not have, or null.</returns>
     public static string? DescribeUnknownField(RequestBody body, Type bodyType)
     {
@@ -50,8 +57,8 @@ internal static class JsonErrors
             return null;
         }
 
-        var unknown = body.Fields.Select(field => field.Name).Except(known, StringComparer.OrdinalIgnoreCase);
-        return unknown.FirstOrDefault() is { } name ? $"There is no field '{name}'." : null;
+        var unknown = body.Fields.Except(known, StringComparer.OrdinalIgnoreCase);
+        return unknown.FirstOrDefault() is { } name ? $"There is no field '{name}'. Use only {string.Join(", ", known)}." : null;
     }
 
     /// <summary>The caller may have typed valid JSON, and cannot see what the shell has made of it.</summary>
@@ -67,7 +74,7 @@ internal static class JsonErrors
             + "Send the body from a file, or use Invoke-RestMethod in PowerShell.";
     }
 
-    public static IEnumerable<JsonPropertyInfo> GetFields(Type body) => JsonSerializerOptions.Web.GetTypeInfo(body).Properties
+    private static IEnumerable<JsonPropertyInfo> GetFields(Type body) => JsonSerializerOptions.Web.GetTypeInfo(body).Properties
         .Where(property => !property.IsExtensionData && (property.Set is not null || property.AssociatedParameter is not null));
 
     public static string DescribeType(Type type) => (Nullable.GetUnderlyingType(type) ?? type) switch

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using DemoApp.Platform.Edge;
-using Microsoft.AspNetCore.Http.Metadata;
 using Microsoft.AspNetCore.Mvc;
 
 namespace DemoApp.Platform.Errors;
@@ -34,12 +33,6 @@ internal sealed class ProblemWriter : IProblemDetailsWriter
     private static void AddAdviceAboutBody(HttpContext http, ProblemDetails problem)
     {
         var body = RequestBody.From(http);
-        var bodyType = http.GetEndpoint()?.Metadata.GetMetadata<IAcceptsMetadata>()?.RequestType;
-        var mayBeMisspelt = problem.Status is 400 or 409 or 422;
-        if (mayBeMisspelt && bodyType is not null && JsonErrors.DescribeUnknownField(body, bodyType) is { } unknown)
-        {
-            problem.Detail = $"{unknown} {problem.Detail}";
-        }
         if (problem.Status == 400 && http.Request.HasJsonContentType() && JsonErrors.DescribeLostQuotes(body) is { } advice)
         {
             problem.Detail = $"{problem.Detail} {advice}";

@@ -43,16 +43,13 @@ public sealed class DryRunTests
         Assert.Equal(expected, await SendAsync("POST", "/api/v1/operations", request => request.Headers[name] = value));
 
     [Theory]
-    [InlineData("1/undo", "application/json", """{"validateOnly":true}""", Plan)]
-    [InlineData("1/undo", Form, """{"dryRun":true}""", Plan)]
-    [InlineData("1/undo", Form, "dry_run=1", Plan)]
-    [InlineData("stop", "application/json", """{"reason":"x","dryRun":["All"]}""", Refused)]
-    [InlineData("stop", "application/json", """{"reason":"dryRun","dryRun":false}""", "")]
-    [InlineData("stop", "application/json", "{", "")]
-    public async Task Body_ThatAsksForAPlan_GetsOneOrIsRefused(string path, string type, string body, string expected) => Assert.Equal(
-        expected, await SendAsync("POST", $"/api/v1/operations/{path}", request =>
+    [InlineData("/api/v1/operations/1/undo", "dry_run=1", Plan)]
+    [InlineData("/sites/a/cart", "product=mug&dryRun=true", Refused)]
+    [InlineData("/sites/a/cart", "product=dryRun&dryRun=false", "")]
+    public async Task Form_ThatAsksForAPlan_GetsOneOrIsRefused(string path, string body, string expected) => Assert.Equal(
+        expected, await SendAsync("POST", path, request =>
         {
-            request.ContentType = type;
+            request.ContentType = Form;
             request.Body = new MemoryStream(Encoding.UTF8.GetBytes(body));
         }));
 

@@ -39,6 +39,8 @@ public sealed class RequestBodiesTests(RunningApplication program) : IClassFixtu
     [InlineData("/api/v1/operations", "application/json; charset=x-none", 415, "Send UTF-8")]
     [InlineData("/api/v1/sites/demo-clustera/cart", "application/json; charset=\"x-none\"", 415, "Send UTF-8")]
     [InlineData("/api/v1/operations", "application/json; charset=utf-7", 415, "Send UTF-8")]
+    [InlineData("/api/v1/operations/stop", "application/json; charset=utf-16", 415, "Send UTF-8")]
+    [InlineData("/api/v1/operations", "application/json; charset=iso-8859-1", 415, "Send UTF-8")]
     [InlineData("/api/v1/operations", "text/plain", 415, "Send JSON")]
     [InlineData("/api/v1/operations?validateOnly=off", "application/json", 400, "It must be true or false")]
     [InlineData("/api/v1/sites/demo-clustera/cart", "text/plain", 415, "Send JSON")]
@@ -75,7 +77,7 @@ public sealed class RequestBodiesTests(RunningApplication program) : IClassFixtu
     [InlineData("application/json; charset=\"utf-8\"")]
     [InlineData("application/json ; version=1 ;\tcharset=\"UTF\\-8\"")]
     [InlineData("application/json; charset=")]
-    [InlineData("application/json;; charset=utf-8;")]
+    [InlineData("application/json; charset=utf8;")]
     [InlineData("application/json; charset=\"\"")]
     public async Task Json_InAnySpellingOfItsContentType_IsRead(string type)
     {

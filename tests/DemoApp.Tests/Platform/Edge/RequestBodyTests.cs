@@ -1,10 +1,7 @@
 using System.Text;
-using DemoApp.Composition;
-using DemoApp.Features.Operations.Model;
 using DemoApp.Platform.Edge;
 using DemoApp.Platform.Errors;
 using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.WebUtilities;
 using Xunit;
 
 namespace DemoApp.Tests.Platform.Edge;
@@ -12,28 +9,21 @@ namespace DemoApp.Tests.Platform.Edge;
 public sealed class RequestBodyTests
 {
     [Theory]
-    [InlineData("""{"a":"x","b":[1,"y"],"c":null,"d":true}""", "a=x b=1|y c= d=True", false)]
-    [InlineData("\uFEFF{\"a\":1}", "a=1", false)]
-    [InlineData("""{"a":1,"b":"\ud800","c":3}""", "a=1", true)]
+    [InlineData("""{"a":"x","b":{"y":1},"a":null}""", "a b a", false)]
+    [InlineData("\uFEFF{\"a\":1}", "a", false)]
+    [InlineData("""{"a":1,"b":"\ud800","c":3}""", "a b c", false)]
     [InlineData("""{"a":1} x""", "", true)]
     [InlineData("[]", "", true)]
-    [InlineData("", "", true)]
+    [InlineData("", "", false)]
     public void Body_IsParsedIntoItsFields(string text, string fields, bool isMalformed)
     {
         var body = Parse(text);
 
-        var seen = string.Join(' ', body.Fields.Select(field => $"{field.Name}={string.Join('|', field.Items)}"));
-        Assert.Equal((fields, isMalformed), (seen, body.IsMalformed));
+        Assert.Equal((fields, isMalformed), (string.Join(' ', body.Fields), body.IsMalformed));
     }
 
     [Theory]
-    [InlineData("""{"dryRun":null,"validate_only":1}""", "validate_only")]
-    [InlineData("""{"dryRun":true,"note":"\ud800"}""", "dryRun")]
-    [InlineData("""{"dryRun":false,"note":{"dryRun":true}}""", null)]
-    public void DryRun_IsFoundAmongTheTopLevelFields(string text, string? name) => Assert.Equal(name, DryRun.Find(Parse(text)));
-
-    [Theory]
-    [InlineData("""{"Product":"mug","qantity":2,"x":1}""", "There is no field 'qantity'.")]
+    [InlineData("""{"Product":"mug","qantity":2,"x":1}""", "There is no field 'qantity'. Use only product, quantity.")]
     [InlineData("""{"product":"mug","QUANTITY":2}""", null)]
     [InlineData("{", null)]
     public void UnknownField_IsNamed(string text, string? advice) =>
@@ -45,17 +35,6 @@ public sealed class RequestBodyTests
     [InlineData("{", false)]
     public void LostQuotes_AreNoticed(string text, bool isNoticed) =>
         Assert.Equal(isNoticed, JsonErrors.DescribeLostQuotes(Parse(text)) is not null);
-
-    [Theory]
-    [InlineData(
-        "?timeLimit=2m", """{"kind":"break"}""",
-        "'timeLimit' is not read from the query. Write \"timeLimit\":\"2m\" in the JSON body instead.")]
-    [InlineData("?timeLimit=2m", """{"kind":"break","timeLimit":"120s"}""", null)]
-    [InlineData("?cluster=a", """{"kind":"break","clusters":["a","b"]}""", null)]
-    [InlineData("?timeLimit=2m", """{"kind":"reset"}""", null)]
-    [InlineData("?kind=break", "{", null)]
-    public void FieldInTheQuery_IsRefused_IfTheBodyDiffers(string query, string text, string? error) => Assert.Equal(
-        error, DroppedFields.Describe(new QueryCollection(QueryHelpers.ParseQuery(query)), Parse(text), typeof(OperationRequest)));
 
     [Theory]
     [InlineData("POST", "/api/v1/operations/plan", 1)]
