@@ -31,33 +31,14 @@ internal sealed record Arguments(List<string> Words, List<string> Settings, List
             {
                 split.Errors.Add("A URL needs its flag: write --redis URL. It is not repeated here, because it may contain a password.");
             }
-            else if (options.Contains(word))
+            else if (options.Contains(word) || split.IsCommandOrArgument(word))
             {
                 split.Words.Add(word);
-            }
-            else if (!word.StartsWith('-') && !split.IsSettingWithoutDashes(word))
-            {
-                split.Words.Add(word);
-            }
-            else if (!word.StartsWith("--", StringComparison.Ordinal))
-            {
-                split.Errors.Add(DescribeUnknown(parts[0], options, settings));
-            }
-            else if (parts.Length == 2)
-            {
-                split.Settings.Add(word);
-            }
-            else if (IsSettingValue(next, options))
-            {
-                split.Settings.AddRange(word, args[++i]);
-            }
-            else if (IsFlagSetting(word[2..], settings))
-            {
-                split.Settings.Add($"{word}=true");
             }
             else
             {
-                split.Errors.Add(DescribeUnknown(word, options, settings));
+                var takesNext = parts.Length == 1 && IsSettingValue(next, options);
+                split.AddSetting(takesNext ? [word, args[++i]] : [word], options, settings);
             }
         }
         return split;
@@ -76,27 +57,54 @@ internal sealed record Arguments(List<string> Words, List<string> Settings, List
         }
     }
 
-    private static bool IsFlagSetting(string name, IReadOnlyList<Setting> settings) =>
-        settings.Any(setting => setting.IsFlag && setting.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
+    /// <param name="words">The name, and the next word if that is its value.</param>
+    private void AddSetting(string[] words, string[] options, IReadOnlyList<Setting> settings)
+    {
+        var name = words[0].Split('=')[0];
+        var hasValue = words.Length == 2 || name != words[0];
+        if (name is not ['-', '-', .. var path] || !settings.Has(path))
+        {
+            Errors.Add(DescribeUnknown(name, options, settings));
+        }
+        else if (hasValue)
+        {
+            Settings.AddRange(words);
+        }
+        else if (settings.Any(setting => setting.IsFlag && setting.Matches(path)))
+        {
+            Settings.Add($"{name}=true");
+        }
+        else
+        {
+            Errors.Add($"{name} has no value. Write {name}=VALUE.");
+        }
+    }
 
-    /// <summary>After the command manifests, "/tmp/a=b" is a folder.</summary>
-    private bool IsSettingWithoutDashes(string word) =>
-        !Words.Contains(ManifestsCommand.CommandName) && (word.Contains('=') || word.StartsWith('/'));
+    /// <summary>"A:B=3" and "/A:B" are meant as settings. After the command manifests, "/tmp/a=b" is a folder.</summary>
+    private bool IsCommandOrArgument(string word)
+    {
+        var resemblesSetting = word.Contains('=') || word.StartsWith('/');
+        return !word.StartsWith('-') && (!resemblesSetting || Words.Contains(ManifestsCommand.CommandName));
+    }
 
     /// <summary>Any plain word counts, so that <c>--Lab:Reset no</c> is an error and deletes nothing.</summary>
     private static bool IsSettingValue(string? next, string[] options) => next is not (null or ['-', '-', ..]) && !options.Contains(next);
 
-    private static string DescribeUnknown(string word, IEnumerable<string> options, IReadOnlyList<Setting> known)
+    private static string DescribeUnknown(string word, string[] options, IReadOnlyList<Setting> settings)
     {
-        var name = word.TrimStart('-', '/');
-        string[] settings = [.. known.Select(setting => setting.Name)];
-        if (word == $"--{name}" && settings.Contains(name, StringComparer.OrdinalIgnoreCase))
+        if (options.Contains(word))
         {
-            return $"{word} has no value. Write --{name}=VALUE.";
+            return $"{word} takes no value.";
         }
+
+        var name = word.TrimStart('-', '/');
         var longOptions = options.Where(option => option is ['-', '-', ..]).Select(option => option[2..]);
-        var nearest = Spelling.FindNearest(name, [.. longOptions, .. settings]);
-        var advice = nearest is null ? "See demoapp --help." : $"Did you mean --{nearest}?";
-        return $"{word} is neither an option nor a setting. {advice}";
+        if ((Spelling.FindNearest(name, longOptions) ?? settings.FindNearest(name)) is { } nearest)
+        {
+            return $"{word} is neither an option nor a setting. Did you mean --{nearest}?";
+        }
+
+        var help = name.Contains(':') ? "help settings" : "--help";
+        return $"{word} is neither an option nor a setting. See demoapp {help}.";
     }
 }

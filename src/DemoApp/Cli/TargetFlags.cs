@@ -18,8 +18,6 @@ internal sealed class TargetFlags
     private readonly Option<string[]> ports = Create(Port, "8081");
     private readonly Option<string[]> passcodes = Create(Passcode, "TEXT");
 
-    public static string[] Names => [.. new TargetFlags().Options.Select(option => option.Name)];
-
     public Option[] Options => [contexts, namespaces, urls, ports, passcodes];
 
     /// <summary>Returns the settings that the flags stand for.</summary>

@@ -88,7 +88,7 @@ internal static partial class TestArguments
 
     public static TimeSpan? ParseDuration(ArgumentResult result)
     {
-        var duration = DurationText.ParseUnits(Text(result));
+        var duration = DurationText.Parse(Text(result));
         if (duration > TimeSpan.Zero && duration <= MaxDuration)
         {
             return duration;

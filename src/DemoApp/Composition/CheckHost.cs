@@ -36,7 +36,7 @@ internal static class CheckHost
         }
         catch (NothingToCheckException e)
         {
-            Console.WriteLine(string.Join(Environment.NewLine, SettingCatalog.FindUnknown(ReadArguments(start)).Append(e.Message)));
+            Console.WriteLine(e.Message);
             Environment.ExitCode = 1;
             return;
         }
@@ -64,7 +64,7 @@ internal static class CheckHost
         catch (OptionsValidationException e)
         {
             var errors = e.Failures.Select(error => new SetupCheck(null, "settings", CheckStatus.Fail, "DemoApp cannot start.", error));
-            return new([.. errors, .. FindIgnored(ReadArguments(start))]);
+            return new([.. errors]);
         }
     }
 
@@ -88,11 +88,7 @@ internal static class CheckHost
         return text.Append(report.Ok ? "The setup is ready." : "The setup is not ready. Fix what has failed, and check again.").ToString();
     }
 
-    /// <summary>A host that could not be built has no configuration, and a misspelt flag may be the reason.</summary>
-    private static IConfigurationRoot ReadArguments(StartOptions start) =>
-        new ConfigurationBuilder().AddCommandLine([.. start.Settings]).Build();
-
-    private static IEnumerable<SetupCheck> FindIgnored(IConfiguration configuration) => SettingCatalog.FindUnknown(configuration)
+    private static IEnumerable<SetupCheck> FindIgnored(IConfiguration configuration) => IgnoredVariables.Describe(configuration)
         .Select(note => new SetupCheck(null, "settings", CheckStatus.Warn, "A setting is ignored.", note));
 
     private static async Task<SetupReport> ObserveAsync(IServiceProvider services, Action<SetupCheck> onChecked)

@@ -1,7 +1,6 @@
 using DemoApp.Auth;
 using DemoApp.Auth.Issuer;
 using DemoApp.Auth.Keys;
-using DemoApp.Cli;
 using DemoApp.Features.Audience;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports;
@@ -15,7 +14,7 @@ using DemoApp.Redis;
 
 namespace DemoApp.Composition;
 
-/// <summary>All settings, for the command line and for finding misspelt ones.</summary>
+/// <summary>All of DemoApp's settings. The command line and the settings files may name only these, and the framework's.</summary>
 internal static class SettingCatalog
 {
     public static IReadOnlyList<Setting> All { get; } =
@@ -37,7 +36,7 @@ internal static class SettingCatalog
 
         // These are read by key, and have no options class.
         new("Urls"), new("Kestrel:Certificates:Default:Path"), new("Telemetry:Otlp"),
-        new("ForwardedHeaders:KnownNetworks"), new("ForwardedHeaders:KnownProxies"),
+        new("ForwardedHeaders:KnownNetworks", IsList: true), new("ForwardedHeaders:KnownProxies", IsList: true),
         .. ((string[])
         [
             "Name", "Testdb", "Context", "Kubeconfig", "Namespace", "Rec", "Federated", "ShopUrl", "ReplicationAddress", "Redb", "Database",
@@ -45,8 +44,4 @@ internal static class SettingCatalog
             "Discover", "PortForward", "ActiveActive", "Kubernetes",
         ]).Select(key => new Setting($"Clusters:0:{key}")),
     ];
-
-    /// <returns>A message for each setting that nothing reads.</returns>
-    public static IEnumerable<string> FindUnknown(IConfiguration configuration) =>
-        UnknownSettings.Find(configuration, All, TargetFlags.Names);
 }

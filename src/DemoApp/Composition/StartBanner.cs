@@ -30,7 +30,13 @@ internal sealed record StartBanner(string Address, Target Target)
     /// <summary>The addresses for phones, starting with the one in the stage's QR code.</summary>
     public IReadOnlyList<string> Phones { get; init; } = [];
 
-    /// <summary>Remarks on settings that were ignored, or read in a way that may surprise.</summary>
+    /// <summary>The settings files that were read.</summary>
+    public IReadOnlyList<string> SettingsFiles { get; init; } = [];
+
+    /// <summary>Where the user's settings file belongs. Null if it exists.</summary>
+    public string? MissingSettingsFile { get; init; }
+
+    /// <summary>Remarks on environment variables that were ignored, and on what follows from a setting.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
     /// <summary>Says why a database does not serve, and what to do.</summary>
@@ -87,7 +93,7 @@ internal sealed record StartBanner(string Address, Target Target)
         string[][] paragraphs =
         [
             GetStartRows(),
-            [.. GetOverview(), .. GetKubeconfigRows()],
+            [.. GetOverview(), .. GetKubeconfigRows(), .. GetSettingsRows()],
             .. Target.Clusters.Select(cluster => GetClusterRows(cluster).ToArray()),
             Lab is null ? [] : GetRestApiRows(Lab),
             [.. GetRealTargetNotes(), .. Notes],
@@ -125,9 +131,11 @@ internal sealed record StartBanner(string Address, Target Target)
                 services.GetRequiredService<IServer>(), services.GetRequiredService<StageOptions>(), start.Room),
             Lab = services.GetService<LabAddresses>(),
             Tunnels = services.GetRequiredService<DatabaseTunnels>().Endpoints,
+            SettingsFiles = [.. SettingsFile.GetPaths(app.Configuration)],
+            MissingSettingsFile = File.Exists(start.Folders.Settings) ? null : start.Folders.Settings,
             Notes =
             [
-                .. SettingCatalog.FindUnknown(app.Configuration),
+                .. IgnoredVariables.Describe(app.Configuration),
                 .. services.GetServices<SettingNote>().Select(note => note.Text),
             ],
         };
@@ -209,6 +217,16 @@ internal sealed record StartBanner(string Address, Target Target)
         {
             yield return Row("kubectl", ShellCommand.SetKubeconfig(path, IsWindows));
         }
+    }
+
+    private IEnumerable<string> GetSettingsRows()
+    {
+        var lines = SettingsFiles.ToList();
+        if (MissingSettingsFile is not null)
+        {
+            lines.Add($"put your own in {MissingSettingsFile}");
+        }
+        return lines.Select((line, index) => Row(index == 0 ? "Settings" : "", line));
     }
 
     private IEnumerable<string> GetClusterRows(ClusterSettings cluster)

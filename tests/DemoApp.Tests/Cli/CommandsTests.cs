@@ -13,6 +13,9 @@ public sealed class CommandsTests
     [InlineData("--Lab:Kubeconfig", "/tmp/kind")]
     [InlineData("--Lab:DataDirectory", "manifests", "--Lab:Pace=2")]
     [InlineData("--Presenter:Passcode", "@not-a-file")]
+    [InlineData("--clusters:7:shopurl=x", "--ForwardedHeaders:KnownProxies:1=::1")]
+    [InlineData("--https_port=443", "--environment", "Development", "--Kestrel:Endpoints:Web:Url=x", "--Logging:LogLevel:Default=Debug")]
+    [InlineData("--OTEL_EXPORTER_OTLP_PROTOCOL=grpc")]
     public async Task Start_WithSettingsInAnyForm_HandsThemOn(params string[] words)
     {
         var run = await CommandRun.RunAsync(words);
@@ -78,6 +81,15 @@ public sealed class CommandsTests
     [InlineData("-p is neither an option nor a setting. See demoapp --help.", "-p=80")]
     [InlineData("Lab:Pace is neither an option nor a setting. Did you mean --Lab:Pace?", "Lab:Pace=2", "--Lab:Reset")]
     [InlineData("/Lab:Pace is neither an option nor a setting. Did you mean --Lab:Pace?", "check", "/Lab:Pace=2")]
+    [InlineData("--contxt is neither an option nor a setting. Did you mean --context?", "--contxt", "prod")]
+    [InlineData("--namespce is neither an option nor a setting. Did you mean --namespace?", "check", "--context=a", "--namespce", "b")]
+    [InlineData("--pascode is neither an option nor a setting. Did you mean --passcode?", "drill", "--pascode=secret")]
+    [InlineData("--Lab:Pase is neither an option nor a setting. Did you mean --Lab:Pace?", "--Lab:Pase=2", "--Lab:Reset")]
+    [InlineData("--pace is neither an option nor a setting. Did you mean --Lab:Pace?", "version", "--pace=2")]
+    [InlineData("--Clusters:1:Nme is neither an option nor a setting. Did you mean --Clusters:1:Name?", "--Clusters:1:Nme=b")]
+    [InlineData("--Loging:Console is neither an option nor a setting. Did you mean --Logging:Console?", "--Loging:Console=x")]
+    [InlineData("--Weather:Today is neither an option nor a setting. See demoapp help settings.", "--Weather:Today", "fine")]
+    [InlineData("--room takes no value.", "--room=false")]
     [InlineData("--force only works with the manifests command.", "--force")]
     public async Task Start_WithAnUnknownOption_NamesItAndStartsNothing(string message, params string[] words)
     {

@@ -21,6 +21,8 @@ public sealed class StartBannerTests
             LinkToken = "0123",
             Passcode = "abcd-efgh",
             Phones = ["http://192.168.1.23:8080/", "http://10.8.0.6:8080/"],
+            SettingsFiles = ["/opt/demoapp/appsettings.json"],
+            MissingSettingsFile = "/home/anna/DemoApp/appsettings.json",
             Notes = ["A note."],
         };
 
@@ -38,6 +40,8 @@ public sealed class StartBannerTests
                              if they are on another network, restart with --Stage:Address=http://10.8.0.6:8080/
               Passcode       abcd-efgh
               kubectl        export KUBECONFIG='/anna'\''s/config'
+              Settings       /opt/demoapp/appsettings.json
+                             put your own in /home/anna/DemoApp/appsettings.json
 
               demo-clustera  http://localhost:8080/sites/demo-clustera
                              redis-cli -p 11069

@@ -14,7 +14,7 @@ internal sealed record AudienceOptions
     /// A write counts as lost once it has been missing for this long in its own site's database while that database answered. If it arrives
     /// after all, it counts as late.
     /// </summary>
-    [Duration("00:00:00", "1.00:00:00", MinimumIsExclusive = true, ErrorMessage = "a time up to 24h, such as 2m")]
+    [Duration("00:00:00", "1.00:00:00", MinimumIsExclusive = true, ErrorMessage = "a time with a unit, up to 24h, such as 2m")]
     public TimeSpan LostAfter { get; init; } = TimeSpan.FromMinutes(2);
 
     /// <summary>The seconds between a shop page's automatic refreshes, until the presenter changes them.</summary>

@@ -22,6 +22,6 @@ internal sealed class Drain(DrainOptions options)
 internal sealed record DrainOptions
 {
     /// <summary>Zero by default, so that the program ends at once on a laptop.</summary>
-    [Duration("00:00:00", "00:05:00", ErrorMessage = "a time from 0s to 5m, such as 5s")]
+    [Duration("00:00:00", "00:05:00", ErrorMessage = "a time with a unit, from 0s to 5m, such as 5s")]
     public TimeSpan Drain { get; init; }
 }

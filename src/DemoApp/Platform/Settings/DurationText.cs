@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using System.Xml;
 
 namespace DemoApp.Platform.Settings;
 
@@ -14,21 +15,43 @@ internal static partial class DurationText
         var (minutes, rest) => $"{minutes} min {rest} s",
     };
 
-    /// <summary>Parses a setting, which may also be in .NET's format <c>[d.]hh:mm[:ss[.fff]]</c>.</summary>
-    /// <returns>Null if the text is not a duration.</returns>
-    public static TimeSpan? ParseSetting(string text)
+    /// <summary>Parses a time with units, <c>[d.]hh:mm:ss[.fff]</c>, or ISO 8601. Only 0 needs no unit.</summary>
+    /// <returns>Null if the text is not such a time, or is negative.</returns>
+    public static TimeSpan? Parse(string text)
     {
-        // .NET would read 24:00:00 as 24 days.
-        var withUnits = Clock().Match(text) is { Success: true, Groups: var parts } ? $"{parts[1]}h{parts[2]}m{parts[3]}s" : text;
-        return ParseUnits(withUnits) ?? (TimeSpan.TryParse(text, CultureInfo.InvariantCulture, out var value) ? value : null);
+        if (text.Trim() == "0")
+        {
+            return TimeSpan.Zero;
+        }
+        if (Clock().Match(text) is { Success: true, Groups: var parts })
+        {
+            // TimeSpan.Parse would read 24:00:00 as 24 days.
+            return ParseUnits($"0{parts[1]}d{parts[2]}h{parts[3]}m{parts[4]}s");
+        }
+        return text.StartsWith('P') ? ParseIso(text) : ParseUnits(text);
     }
 
-    /// <summary>Whether <see cref="ParseSetting"/> assumes a unit: days for <c>1</c>, hours and minutes for <c>00:30</c>.</summary>
-    public static bool IsAmbiguous(string text) =>
-        ParseUnits(text) is null && text.Count(':') < 2 && ParseSetting(text) is { Ticks: > 0 };
+    /// <summary>Parses a value whose documented unit is the second, so that a number alone is allowed too.</summary>
+    public static TimeSpan? ParseSeconds(string text)
+    {
+        var isNumber = text.Trim().All(character => char.IsAsciiDigit(character) || character == '.');
+        return Parse(isNumber ? $"{text.Trim()}s" : text);
+    }
+
+    private static TimeSpan? ParseIso(string text)
+    {
+        try
+        {
+            return XmlConvert.ToTimeSpan(text);
+        }
+        catch (Exception e) when (e is FormatException or OverflowException)
+        {
+            return null;
+        }
+    }
 
     /// <returns>Null unless the text is one or more numbers, each with a unit.</returns>
-    public static TimeSpan? ParseUnits(string text)
+    private static TimeSpan? ParseUnits(string text)
     {
         if (Units().Match(text) is not { Success: true, Groups: var groups })
         {
@@ -60,6 +83,6 @@ internal static partial class DurationText
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Units();
 
-    [GeneratedRegex(@"^\s*([0-9]+):([0-5]?[0-9]):([0-5]?[0-9](?:\.[0-9]+)?)\s*$")]
+    [GeneratedRegex(@"^\s*(?:([0-9]+)\.)?([0-9]+):([0-5]?[0-9]):([0-5]?[0-9](?:\.[0-9]+)?)\s*$")]
     private static partial Regex Clock();
 }

@@ -19,15 +19,6 @@ internal static class OptionsBinding
     public static OptionsBuilder<T> BindAndValidate<T>(this OptionsBuilder<T> builder, IConfigurationSection section) where T : class
     {
         builder.Services.TryAddSingleton(services => services.GetRequiredService<IOptions<T>>().Value);
-        foreach (var (setting, property) in FindSettings<T>(section))
-        {
-            if (Convert(setting, property) is TimeSpan duration && DurationText.IsAmbiguous(setting.Value!))
-            {
-                builder.Services.AddSingleton(new SettingNote(
-                    $"{setting.Path} is '{setting.Value}', which means {DurationText.Format(duration)}. "
-                    + "If you meant something else, add a unit, as in 30s."));
-            }
-        }
         return builder.Configure(options => section.BindValid(options)).Validate(options =>
             from pair in FindSettings<T>(section)
             where Convert(pair.Setting, pair.Property) is null
@@ -86,9 +77,9 @@ internal static class OptionsBinding
     {
         if (type == typeof(TimeSpan))
         {
-            return DurationText.ParseSetting(setting.Value!);
+            return DurationText.Parse(setting.Value!);
         }
-        if (range is SecondsAttribute && DurationText.ParseUnits(setting.Value!) is { TotalSeconds: var seconds })
+        if (range is SecondsAttribute && DurationText.ParseSeconds(setting.Value!) is { TotalSeconds: var seconds })
         {
             if (seconds <= int.MaxValue && double.IsInteger(seconds))
             {
@@ -104,7 +95,7 @@ internal static class OptionsBinding
         {
             (_, { ErrorMessage: { } allowed }) => allowed,
             (int, { } range) => $"a whole number from {range.Minimum} to {range.Maximum}",
-            (TimeSpan example, DurationAttribute range) => $"a time {range.Limits}, such as {DurationText.Format(example)}",
+            (TimeSpan example, DurationAttribute range) => $"a time with a unit, {range.Limits}, such as {DurationText.Format(example)}",
             (bool, _) => "true or false",
             (Enum, _) when Enum.GetNames(property.PropertyType) is [.. var others, var last] =>
                 $"{string.Join(", ", others)} or {last}".ToLowerInvariant(),

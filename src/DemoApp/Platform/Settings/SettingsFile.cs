@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using System.Text.Json;
 using DemoApp.Platform.Files;
 using Microsoft.Extensions.Configuration.Json;
@@ -8,6 +9,9 @@ namespace DemoApp.Platform.Settings;
 /// <summary>Handles the user's appsettings.json.</summary>
 internal static class SettingsFile
 {
+    /// <summary>A reader stays strict after UTF-8's byte order mark only if its encoding has that mark.</summary>
+    private static readonly UTF8Encoding StrictUtf8 = new(encoderShouldEmitUTF8Identifier: true, throwOnInvalidBytes: true);
+
     /// <summary>
     /// Adds the appsettings.json of the user's data folder, because an update replaces the installed program's own. It overrides the
     /// program's files; the environment and the command line override it.
@@ -21,6 +25,35 @@ internal static class SettingsFile
             var files = configuration.Sources.OfType<JsonConfigurationSource>().LastOrDefault();
             configuration.Sources.Insert(files is null ? 0 : configuration.Sources.IndexOf(files) + 1, own);
         }
+    }
+
+    /// <summary>Returns the paths of the settings files that were read. A later file wins over an earlier one.</summary>
+    public static IEnumerable<string> GetPaths(IConfiguration configuration) =>
+        from provider in ((IConfigurationRoot)configuration).Providers.OfType<JsonConfigurationProvider>()
+        let file = provider.Source.FileProvider!.GetFileInfo(provider.Source.Path!)
+        where file.Exists
+        select file.PhysicalPath!;
+
+    /// <returns>A message for each unknown setting, or one message if the file is not Unicode.</returns>
+    public static IEnumerable<string> FindErrors(string path, IReadOnlyList<Setting> settings)
+    {
+        try
+        {
+            // The framework would silently replace each letter that is not UTF-8, such as one in a passcode.
+            _ = File.ReadAllText(path, StrictUtf8);
+        }
+        catch (DecoderFallbackException)
+        {
+            return [$"{path} is not Unicode. Save it as UTF-8."];
+        }
+
+        using var content = File.OpenRead(path);
+        // A section has no value of its own, and $schema is for editors.
+        var names = new ConfigurationBuilder().AddJsonStream(content).Build().AsEnumerable()
+            .Where(entry => !string.IsNullOrEmpty(entry.Value) && entry.Key != "$schema").Select(entry => entry.Key);
+        return [.. names.Where(name => !settings.Has(name)).Order().Select(name => $"{path}: {name} is not a setting. {Advise(name)}")];
+
+        string Advise(string name) => settings.FindNearest(name) is { } nearest ? $"Did you mean {nearest}?" : "See demoapp help settings.";
     }
 
     /// <summary>Describes a malformed or unreadable settings file in one line, with its path, line number and reason.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using DemoApp.Platform.Settings;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
 
@@ -38,14 +39,13 @@ internal sealed record Target(TargetKind Kind, ImmutableArray<ClusterSettings> C
         IsLab && Clusters is [{ Kubeconfig: { } path }, ..] ? ShellCommand.SetKubeconfig(path, OperatingSystem.IsWindows()) : null;
 
     /// <summary>Returns whether the user has named a target. Otherwise the lab starts.</summary>
-    public static bool IsNamedIn(IConfiguration configuration) => configuration.GetSection(Section).GetChildren().Any();
+    public static bool IsNamedIn(IConfiguration configuration) => GetEntries(configuration).Any();
 
     /// <exception cref="OptionsValidationException">A switch is invalid, or the settings contradict each other.</exception>
     public static Target Bind(IConfiguration configuration)
     {
         List<string> errors = [];
-        var clusters =
-            configuration.GetSection(Section).GetChildren().Select(entry => ClusterSettings.Bind(entry, errors)).ToImmutableArray();
+        var clusters = GetEntries(configuration).Select(entry => ClusterSettings.Bind(entry, errors)).ToImmutableArray();
         errors.AddRange(clusters.Where(cluster => !cluster.Kubernetes).SelectMany(server => FindConflicts(server, clusters.Length)));
         return clusters switch
         {
@@ -56,6 +56,10 @@ internal sealed record Target(TargetKind Kind, ImmutableArray<ClusterSettings> C
             _ => new(TargetKind.Clusters, clusters),
         };
     }
+
+    /// <summary>Any other key is from another program's environment variable, such as <c>Clusters__Region</c>.</summary>
+    private static IEnumerable<IConfigurationSection> GetEntries(IConfiguration configuration) =>
+        configuration.GetSection(Section).GetChildren().Where(entry => Setting.IsIndex(entry.Key));
 
     private static IEnumerable<string> FindConflicts(ClusterSettings server, int clusters)
     {

@@ -1,4 +1,3 @@
-using System.Text;
 using DemoApp.Composition;
 using DemoApp.Platform.Files;
 using DemoApp.Platform.Settings;
@@ -109,22 +108,6 @@ public sealed class AppFoldersTests : IDisposable
 
         Assert.Equal(earlier, configuration["Lab:DataDirectory"]);
         Assert.StartsWith($"Lab:DataDirectory is '~/talk', which means {earlier} ", note.Text, StringComparison.Ordinal);
-    }
-
-    [Theory]
-    [InlineData("utf-8", 0)]
-    [InlineData("utf-16", 0)]
-    [InlineData("utf-16BE", 0)]
-    [InlineData("iso-8859-1", 1)]
-    public void UserSettings_AsPowerShellSavesThem_KeepTheirLetters(string encoding, int notes)
-    {
-        Make("user");
-        File.WriteAllText(Installed.Settings, "{ \"Presenter\": { \"Passcode\": \"grüne-wiese\" } }\r\n", Encoding.GetEncoding(encoding));
-        var configuration = new ConfigurationManager();
-        configuration.AddUserSettings(Installed);
-
-        Assert.Equal(notes, AnsiJsonSource.Apply(configuration).Count);
-        Assert.Equal("grüne-wiese", configuration["Presenter:Passcode"]);
     }
 
     public void Dispose() => Directory.Delete(folder, recursive: true);

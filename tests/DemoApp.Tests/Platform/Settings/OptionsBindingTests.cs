@@ -24,14 +24,16 @@ public sealed class OptionsBindingTests
     [InlineData("Shop:Orders", "4097", "a whole number from 1 to 4096")]
     [InlineData("Shop:Orders", "99999999999", "a whole number from 1 to 4096")]
     [InlineData("Audience:Refresh", "-1", "a whole number of seconds from 0 (never) to 3600")]
-    [InlineData("Audience:LostAfter", "00:00:00", "a time up to 24h, such as 2m")]
-    [InlineData("Testdb:Deadline", "5", "a time from 10ms to 1m, such as 1s")]
-    [InlineData("Operations:Lease", "00:00:01", "a time from 2s to 24h, such as 10s")]
-    [InlineData("Hosting:Drain", "soon", "a time from 0s to 5m, such as 5s")]
-    [InlineData("Operations:Lease", "30", "a time from 2s to 24h, such as 10s")]
-    [InlineData("Operations:Lease", "1,5m", "a time from 2s to 24h, such as 10s")]
-    [InlineData("Operations:Lease", "-30s", "a time from 2s to 24h, such as 10s")]
-    [InlineData("Operations:Lease", "99999999999999999999d", "a time from 2s to 24h, such as 10s")]
+    [InlineData("Audience:LostAfter", "00:00:00", "a time with a unit, up to 24h, such as 2m")]
+    [InlineData("Testdb:Deadline", "5", "a time with a unit, from 10ms to 1m, such as 1s")]
+    [InlineData("Operations:Lease", "00:00:01", "a time with a unit, from 2s to 24h, such as 10s")]
+    [InlineData("Hosting:Drain", "soon", "a time with a unit, from 0s to 5m, such as 5s")]
+    [InlineData("Operations:Lease", "30", "a time with a unit, from 2s to 24h, such as 10s")]
+    [InlineData("Operations:Lease", "1", "a time with a unit, from 2s to 24h, such as 10s")]
+    [InlineData("Operations:Lease", "00:30", "a time with a unit, from 2s to 24h, such as 10s")]
+    [InlineData("Operations:Lease", "1,5m", "a time with a unit, from 2s to 24h, such as 10s")]
+    [InlineData("Operations:Lease", "-30s", "a time with a unit, from 2s to 24h, such as 10s")]
+    [InlineData("Operations:Lease", "99999999999999999999d", "a time with a unit, from 2s to 24h, such as 10s")]
     [InlineData("Audience:Refresh", "500ms", "a whole number of seconds from 0 (never) to 3600")]
     [InlineData("Story:Hidden", "yes", "true or false")]
     [InlineData("Presenter:ClusterTokens", "1", "true or false")]
@@ -62,36 +64,27 @@ public sealed class OptionsBindingTests
     {
         Assert.Equal(100_000, Create<ShopOptions>(("shop:queue", "100000")).Queue);
         Assert.Equal(TimeSpan.FromMilliseconds(10), Create<TestdbOptions>(("Testdb:Deadline", " 0:0:0.01 ")).Deadline);
-        Assert.Equal(TimeSpan.FromDays(1), Create<AudienceOptions>(("Audience:LostAfter", "1")).LostAfter);
+        Assert.Equal(TimeSpan.FromDays(1), Create<AudienceOptions>(("Audience:LostAfter", "24h")).LostAfter);
+        Assert.Equal(TimeSpan.Zero, Create<DrainOptions>(("Hosting:Drain", "0")).Drain);
         Assert.True(Create<CauseOptions>(("Story:Hidden", " TRUE\n")).Hidden);
         Assert.Equal("from-a-file", Create<PresenterOptions>(("Presenter:Passcode", "from-a-file\n")).Passcode);
         Assert.Equal("http://demo.example:8080", Create<StageOptions>(("Stage:Address", " demo.example:8080")).Address);
     }
 
     [Theory]
-    [InlineData("30s", 30, null)]
-    [InlineData(" 5M ", 300, null)]
-    [InlineData("1h30m", 5400, null)]
-    [InlineData("2 min 5 seconds", 125, null)]
-    [InlineData("1.5h", 5400, null)]
-    [InlineData("2500ms", 2.5, null)]
-    [InlineData("1d", 86400, null)]
-    [InlineData("00:00:30", 30, null)]
-    [InlineData("24:00:00", 86400, null)]
-    [InlineData("1.00:00:00", 86400, null)]
-    [InlineData("00:30", 1800, "30m")]
-    [InlineData("1", 86400, "24h")]
-    public void Time_AsPeopleTypeIt_IsRead_WithANoteIfItIsAmbiguous(string text, double seconds, string? noted)
-    {
-        var services = new ServiceCollection().AddOperations(
-            new ConfigurationBuilder().AddInMemoryCollection([new("Operations:Lease", text)]).Build());
-        using var provider = services.BuildServiceProvider();
-
-        Assert.Equal(seconds, provider.GetRequiredService<OperationOptions>().Lease.TotalSeconds);
-        Assert.Equal(
-            noted is null ? [] : [$"Operations:Lease is '{text}', which means {noted}"],
-            provider.GetServices<SettingNote>().Select(note => note.Text.Split('.')[0]));
-    }
+    [InlineData("30s", 30)]
+    [InlineData(" 5M ", 300)]
+    [InlineData("1h30m", 5400)]
+    [InlineData("2 min 5 seconds", 125)]
+    [InlineData("1.5h", 5400)]
+    [InlineData("2500ms", 2.5)]
+    [InlineData("1d", 86400)]
+    [InlineData("00:00:30", 30)]
+    [InlineData("24:00:00", 86400)]
+    [InlineData("1.00:00:00", 86400)]
+    [InlineData("PT2M", 120)]
+    public void Time_AsPeopleTypeIt_IsRead(string text, double seconds) =>
+        Assert.Equal(seconds, Create<OperationOptions>(("Operations:Lease", text)).Lease.TotalSeconds);
 
     [Theory]
     [InlineData("5", 5)]

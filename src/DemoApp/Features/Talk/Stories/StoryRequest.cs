@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;
+using DemoApp.Platform.Settings;
 
 namespace DemoApp.Features.Talk.Stories;
 
@@ -25,7 +26,7 @@ internal sealed record StoryRequest(
     {
         null => Rehearsal == true ? TimeSpan.Zero : DefaultPause,
         Press => null,
-        _ when Durations.Read(Pause, MaxPause) is { Ticks: >= 0 } time => time,
+        _ when DurationText.ParseSeconds(Pause) is { } time && time <= MaxPause => time,
         _ => throw OperationRefusedException.Malformed(
             $"pause is '{Pause}'. Use 0 seconds to 1 hour, such as 20 or 20s, or \"{Press}\" to start each act yourself."),
     };
