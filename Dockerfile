@@ -1,8 +1,8 @@
-# docker build -t demoapp . && docker run --rm -p 8080:8080 demoapp
+# docker build --pull -t demoapp . && docker run --rm -p 8080:8080 demoapp
 # docs/hosting.md has the options. "failed to parse platform" means that Docker lacks its plugin buildx, which sets BUILDPLATFORM.
 ARG NODE=docker.io/library/node:22.21.1-bookworm-slim
-ARG SDK=mcr.microsoft.com/dotnet/sdk:10.0.401-noble
-ARG BASE=mcr.microsoft.com/dotnet/runtime-deps:10.0.12-noble-chiseled
+ARG SDK=mcr.microsoft.com/dotnet/sdk:10.0-noble
+ARG BASE=mcr.microsoft.com/dotnet/runtime-deps:10.0-noble-chiseled
 
 # The SDK's image has no npm.
 FROM --platform=$BUILDPLATFORM ${NODE} AS libraries
@@ -18,7 +18,9 @@ ENV NUGET_XMLDOC_MODE=none
 WORKDIR /source
 COPY . .
 COPY --from=libraries /libraries/node_modules node_modules
-RUN dotnet publish src/DemoApp --arch $TARGETARCH --self-contained --output /program -warnAsError:DEMO001 -p:SourceRevisionId=$COMMIT \
+RUN runtime=linux-$(echo "$TARGETARCH" | sed s/amd64/x64/) && patch=$(bash supply/newest-dotnet.sh "$runtime") \
+    && dotnet publish src/DemoApp --runtime "$runtime" --self-contained --output /program -warnAsError:DEMO001 \
+       -p:RuntimeFrameworkVersion="$patch" -p:SourceRevisionId="$COMMIT" \
     && mkdir /empty
 
 # The base has no shell and no package manager.

@@ -14,6 +14,7 @@ case "$*" in
 esac
 
 version=$(sed -n 's|.*<Version>\(.*\)</Version>.*|\1|p' Directory.Build.props)
+patch=$(supply/newest-dotnet.sh "$runtime")
 name=demoapp-$version-$runtime
 archive=$name.$format
 work=$(mktemp -d)
@@ -22,7 +23,7 @@ trap 'rm -rf "$work"' EXIT
 # A restore for one runtime adds it to the lock files, so these go to obj/. notices.mjs compares the result with the committed lock file.
 # The libraries of an earlier Release build are reused. DEMO001 means that the charts are missing.
 dotnet publish src/DemoApp --runtime "$runtime" --self-contained --output "$work/$name" --verbosity quiet -warnAsError:DEMO001 \
-  -p:PublishReadyToRun=true -p:NuGetLockFilePath=obj/release.lock.json >&2
+  -p:RuntimeFrameworkVersion="$patch" -p:PublishReadyToRun=true -p:NuGetLockFilePath=obj/release.lock.json >&2
 
 mv "$work/$name/DemoApp$suffix" "$work/$name/demoapp$suffix"
 cp src/DemoApp/Tool.md "$work/$name/README.md"
