@@ -1,4 +1,3 @@
-using System.Net;
 using DemoApp.Tester.Learning;
 using DemoApp.Tester.Output;
 using DemoApp.Tester.Proxy;
@@ -28,12 +27,6 @@ internal sealed class AppTest(TestLab lab, TestReport report, TextWriter output)
 
     private async Task StartAsync(Application application, CancellationToken ct)
     {
-        if (!IPAddress.IsLoopback(Options.Listen))
-        {
-            var who = Options.Redis?.Password is null ? "anybody" : "anybody with its password";
-            var addresses = string.Join(" or ", lab.Proxies.Select(proxy => $"{Options.Listen}:{proxy.Port}"));
-            output.WriteLine($"Warning: {who} who can reach {addresses} can run any command on {lab.Server.Name}.");
-        }
         if (Options.Attaches)
         {
             var what = Options.UsesSentinel ? $"ask for the master {Options.MasterName}" : "use Redis";

@@ -43,6 +43,9 @@ internal sealed record AppTestOptions(IReadOnlyList<string> Command)
     /// <summary>The longest that any request may take.</summary>
     public TimeSpan MaxWait { get; init; } = TimeSpan.FromSeconds(2);
 
+    /// <summary>Whether the user has asked for that limit. A scenario then passes only if its wait was measured.</summary>
+    public bool IsMaxWaitGiven { get; init; }
+
     /// <summary>How soon after the database's return the application must work again.</summary>
     public TimeSpan BackWithin { get; init; } = TimeSpan.FromSeconds(5);
 
@@ -66,6 +69,12 @@ internal sealed record AppTestOptions(IReadOnlyList<string> Command)
 
     /// <summary>Where the proxies listen.</summary>
     public IPAddress Listen { get; init; } = IPAddress.Loopback;
+
+    /// <summary>Whether other machines can reach the proxies, so that the server must ask for a password.</summary>
+    public bool ListensBeyondLoopback => !IPAddress.IsLoopback(Listen);
+
+    /// <summary>The password of a server that the test starts; null for none.</summary>
+    public string? Password { get; init; }
 
     /// <summary>The port of the first address; null for a free one.</summary>
     public int? Port { get; init; }

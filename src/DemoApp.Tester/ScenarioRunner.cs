@@ -66,12 +66,16 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
         var observer = new Observer(lab, application, scenario, baseline, beganAt, returnedAt) { Failover = failover };
         var seen = (await observer.WatchAsync(status => new Judge(status).IsComplete, ct)).Seen;
         seen = seen with { HasLostProcess = processes.Count > 0 && !processes.IsSubsetOf(application.Process!.FindFamily()) };
+        if (seen.ExitCode is not null)
+        {
+            seen = seen with { LastOutput = await application.Process!.ReadOutputAsync() };
+        }
         if (FindSentinelTrouble(seen) is { } trouble)
         {
             return stalls.AddTo(new(scenario, seen) { Summary = "not as planned", Gaps = [trouble] });
         }
         var result = new Judge(new(seen)).Decide();
-        var remarks = await DescribeAsync(seen);
+        var remarks = Describe(seen);
 
         // The check sees the connections that the application is left with, and needs an address that answers.
         if (lab.First.Mode == ProxyMode.Silent)
@@ -205,9 +209,9 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
         return new([.. check.Failures, .. new Judge(after).FindRelapses()], [.. check.Output, .. output]);
     }
 
-    private async Task<string[]> DescribeAsync(Observation seen) => seen switch
+    private string[] Describe(Observation seen) => seen switch
     {
-        { ExitCode: not null } => await application.Process!.DescribeOutputAsync(),
+        { ExitCode: not null } => [],
         { Scenario.LosesData: true } when JobRules.DescribeErased(seen, lab.Log.Read(application.StartedAt)) is { } erased => [erased],
         _ when seen.Had(ProxyMode.DeadConnections) && !lab.First.DropsPackets => [NoPacketDrop],
         _ when seen.Scenario.NeedsSecondCluster && !lab.Server.IsReplicated =>

@@ -39,7 +39,7 @@ internal sealed record TestLab(
     {
         var port = worker > 0 && Proxies[0].WorkerPorts is not [] ? Proxies[0].WorkerPorts[worker - 1] : Port;
         var ports = Proxies.Skip(1).Select(proxy => proxy.Port).Prepend(port);
-        var url = Options.Redis ?? new(Host, port);
+        var url = Options.Redis ?? new(Host, port, Password: Options.Password);
         var environment = new Dictionary<string, string?>(Variables!)
         {
             ["REDIS_URL"] = url.ToProxyUrl(Host, port, Options.UsesTls),

@@ -54,10 +54,11 @@ public sealed class StandaloneLab : IAsyncDisposable
     /// <summary>Makes the kernel drop what arrives for the socket, except SYN and RST. Returns whether that is possible here.</summary>
     public static bool TryDropPackets(Socket socket) => PacketFilter.TryAttach(socket);
 
-    public Task StartTestdbAsync(CancellationToken ct)
+    /// <param name="password">Null lets every client in.</param>
+    public Task StartTestdbAsync(string? password, CancellationToken ct)
     {
         sites = [.. Names.Select(name => new SiteDatabase(
-            new() { Site = name, Directory = Path.Combine(directory, name) }, time, NullLoggerFactory.Instance))];
+            new() { Site = name, Directory = Path.Combine(directory, name), Password = password }, time, NullLoggerFactory.Instance))];
         new LabLinks().Connect(sites);
         return Task.WhenAll(sites.Select(site => Task.Run(() => ServeAsync(site, ct), ct)));
     }

@@ -45,7 +45,7 @@ internal static class Mismatches
     /// <summary>Some clients go on without their password, so a refusal counts only if its sender has got no further.</summary>
     public static string? FindUnexpectedPassword(IReadOnlyList<Exchange> exchanges, AppTestOptions options, TimeSpan now)
     {
-        if (options.Redis?.Password is not null)
+        if (options.Password is not null || options.Redis?.Password is not null)
         {
             return null;
         }
@@ -62,7 +62,7 @@ internal static class Mismatches
             if (!hasGoneOn)
             {
                 return "The application sends a password, but this Redis has none and refuses it. Let the application take its credentials "
-                    + "from REDIS_URL or REDIS_PASSWORD, or test on a server that has the password: --redis redis://:PASSWORD@HOST:PORT";
+                    + "from REDIS_URL or REDIS_PASSWORD, or give this Redis the same password with --password.";
             }
         }
         return null;

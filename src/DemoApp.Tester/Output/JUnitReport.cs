@@ -30,7 +30,7 @@ internal static class JUnitReport
                         Verdict.NotJudged => Problem("error", "The scenario was not judged.", result.Gaps),
                         _ => null,
                     },
-                    new XElement("system-out", Join([result.Summary, .. result.Details, .. result.Remarks])))),
+                    new XElement("system-out", Join([result.Summary, .. result.Details, .. result.Remarks, .. result.LastOutput])))),
                 notRun.Select(scenario => Case(scenario, default, Problem("error", "The scenario could not be run.", [report.Error]))),
                 new XElement("system-out", Join(report.NotJudged)))));
 

@@ -38,6 +38,24 @@ internal sealed class TestReport(AppTestOptions options, DateTimeOffset startedA
     public string Totals => $"{Count(Verdict.Passed)} passed, {Count(Verdict.Failed)} failed"
         + (Count(Verdict.NotJudged) is > 0 and var count ? $", {count} not judged" : "");
 
+    /// <summary>
+    /// Names the scenarios whose verdict does not cover the default limit on waits; null if there are none. With <c>--max-wait</c>, each
+    /// of them says so itself.
+    /// </summary>
+    public string? UnjudgedWaits
+    {
+        get
+        {
+            var names = Results.Where(result => result.IsWaitUnmeasured).Select(result => result.Scenario.Name).ToList();
+            if (names is [] || options.IsMaxWaitGiven)
+            {
+                return null;
+            }
+            var where = names.Count == Results.Count ? "" : $" in {Wording.Join(names, NamesPerLine)}";
+            return $"Waits were not judged{where}. Add a --url to measure them.";
+        }
+    }
+
     /// <summary>Whether the terminal leaves out lists of commands, which for a queue library are long and not the user's.</summary>
     public bool IsBrief => !options.IsVerbose && Baseline?.Workers.Any() is true;
 

@@ -1,4 +1,5 @@
 using DemoApp.Tester.Processes;
+using DemoApp.Tester.Verdicts;
 
 namespace DemoApp.Tester.Output;
 
@@ -25,7 +26,8 @@ internal static class TextReport
                 var label = TestReport.Label(result.Verdict).PadRight(labelWidth);
                 output.WriteLine($"{label}  {result.Scenario.Name.PadRight(width)}  {result.Summary}");
                 var details = report.IsBrief ? [] : result.Details;
-                foreach (var line in result.Failures.Concat(details).Concat(result.Gaps).Concat(result.Remarks))
+                string[] lines = [.. result.Failures, .. details, .. result.Gaps, .. result.Remarks, .. QuoteOutputOnce(report, result)];
+                foreach (var line in lines)
                 {
                     output.WriteLine($"      {line.ReplaceLineEndings($"{output.NewLine}        ")}");
                 }
@@ -36,7 +38,8 @@ internal static class TextReport
             {
                 rare = ["Some commands were too rare to be checked. --verbose lists them."];
             }
-            foreach (var line in rare.Append(report.Totals))
+            var totals = report.UnjudgedWaits is { } waits ? $"{report.Totals}. {waits}" : report.Totals;
+            foreach (var line in rare.Append(totals))
             {
                 output.WriteLine(line);
             }
@@ -45,5 +48,14 @@ internal static class TextReport
         {
             errors.WriteLine($"The test could not be run. {OutputTail.ToPlainText(error)}");
         }
+    }
+
+    /// <summary>One defect often crashes the application in every scenario, and its stack traces would bury the verdicts.</summary>
+    private static string[] QuoteOutputOnce(TestReport report, ScenarioResult result)
+    {
+        var first = report.Results.First(other => other.LastOutput.SequenceEqual(result.LastOutput));
+        return result.LastOutput is [] || ReferenceEquals(first, result)
+            ? result.LastOutput
+            : [$"The command's last output was the same as in {first.Scenario.Name}."];
     }
 }

@@ -16,6 +16,6 @@ internal static class WarmUp
         await using var proxy = new FaultProxy(0, new(IPAddress.Loopback, port), server, new(flags), _ => false, new(time), time);
         await proxy.SetModeAsync(ProxyMode.Serving, ct);
         var commands = (server is ExternalServer ? ["PING"] : Commands).Select(command => RespValue.EncodeCommand(command.Split(' ')));
-        await ServerProbe.AskAsync(new ExternalServer(new("127.0.0.1", port)), [.. commands], time, ct);
+        await ServerProbe.AskAsync(new ExternalServer(new("127.0.0.1", port)) { Password = server.Password }, [.. commands], time, ct);
     }
 }

@@ -13,6 +13,8 @@ internal sealed class ExternalServer(RedisUrl url, X509Certificate2Collection? a
 
     public bool IsReplicated => false;
 
+    public string? Password { get; init; }
+
     public Task StartAsync(CancellationToken ct) => Task.CompletedTask;
 
     public Task RestartAsync(bool losesData, CancellationToken ct) => Task.CompletedTask;

@@ -9,6 +9,9 @@ internal interface IRedisServer : IAsyncDisposable
     /// <summary>Whether each cluster has a database of its own. Otherwise all addresses lead to one server.</summary>
     bool IsReplicated { get; }
 
+    /// <summary>What the test's own commands sign in with; null if they need nothing, or bring the user's credentials.</summary>
+    string? Password { get; }
+
     /// <exception cref="AppTestException">It cannot be started.</exception>
     Task StartAsync(CancellationToken ct);
 

@@ -50,6 +50,18 @@ internal static partial class ServerProbe
         return new(replies[2]);
     }
 
+    /// <summary>Credentials in <c>--redis</c> prove nothing, because the server's default user may still need no password.</summary>
+    /// <exception cref="AppTestException">It serves a client that has not signed in.</exception>
+    public static async Task RequirePasswordAsync(IRedisServer server, TimeProvider time, CancellationToken ct)
+    {
+        var replies = await SendAsync(server, [RespValue.EncodeCommand("PING")], time, ct);
+        if (replies[0].Error?.StartsWith("NOAUTH", StringComparison.Ordinal) != true)
+        {
+            throw new AppTestException($"--listen would open {server.Name} to the network, but it serves clients without a password. "
+                + "Give its default user a password, or leave out --listen.");
+        }
+    }
+
     /// <summary>Empties a server that the test has started.</summary>
     public static async Task EmptyAsync(IRedisServer server, TimeProvider time, CancellationToken ct)
     {
@@ -62,7 +74,18 @@ internal static partial class ServerProbe
         }
     }
 
+    /// <summary>Sends the commands on a new connection, after the server's password if it has one.</summary>
     public static async Task<RespValue[]> AskAsync(IRedisServer server, byte[][] commands, TimeProvider time, CancellationToken ct)
+    {
+        if (server.Password is not { } password)
+        {
+            return await SendAsync(server, commands, time, ct);
+        }
+        var replies = await SendAsync(server, [RespValue.EncodeCommand("AUTH", password), .. commands], time, ct);
+        return replies[0].Error is { } error ? throw new AppTestException($"Cannot use {server.Name}: {error}") : replies[1..];
+    }
+
+    private static async Task<RespValue[]> SendAsync(IRedisServer server, byte[][] commands, TimeProvider time, CancellationToken ct)
     {
         using var deadline = new CancellationTokenSource(Timeout, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(ct, deadline.Token);

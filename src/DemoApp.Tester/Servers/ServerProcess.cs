@@ -20,6 +20,8 @@ internal sealed class ServerProcess(string program, int port, string directory, 
 
     public bool IsReplicated => false;
 
+    public string? Password { get; init; }
+
     public async Task StartAsync(CancellationToken ct)
     {
         Directory.CreateDirectory(directory);
@@ -30,6 +32,10 @@ internal sealed class ServerProcess(string program, int port, string directory, 
             await File.WriteAllLinesAsync(command[^1], Configuration, ct);
         }
         command.AddRange(["--port", $"{port}", "--bind", "127.0.0.1", "--dir", directory, "--appendonly", "yes", "--save", "", .. Options]);
+        if (Password is not null)
+        {
+            command.AddRange(["--requirepass", Password]);
+        }
         process = new(StartInfo.ForProgram(command), [], adoptsOrphans: false, time);
         for (var began = time.GetTimestamp(); !await ServerProbe.AnswersAsync(this, time, ct); await Task.Delay(PollInterval, time, ct))
         {

@@ -26,8 +26,16 @@ internal sealed class Advice(Observation seen)
 
     private string HungSentinel => Say("The client must give up on a silent Sentinel quickly, and ask the next.", settings.HungSentinel);
 
+    /// <summary>Node.js reports this only in its last output: as the line that throws, and as the heading of a second stack.</summary>
+    private bool HasUnhandledErrorEvent => seen.LastOutput.Any(line => line.Contains(" 'error' event", StringComparison.Ordinal));
+
     public string? ForExit()
     {
+        if (HasUnhandledErrorEvent)
+        {
+            return "Node.js ends a process at an 'error' event without a listener. A Redis client emits one when its connection breaks.\n"
+                + "Add a listener to each client before it connects, such as client.on(\"error\", console.error).";
+        }
         if (seen.Baseline.Workers.Any() && seen.Options.Workers is [])
         {
             return Supervisor;

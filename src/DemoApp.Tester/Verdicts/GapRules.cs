@@ -18,6 +18,11 @@ internal sealed class GapRules(Observation seen)
         {
             yield return gap;
         }
+        if (seen.Options.IsMaxWaitGiven && new WaitRules(seen).IsUnmeasured)
+        {
+            yield return "--max-wait was not checked, because the connections to Redis do not show how long this client's calls waited. "
+                + "Add a --url that calls Redis, so that the test can time its requests. Without --max-wait, it judges the rest.";
+        }
         foreach (var url in seen.Baseline.Urls)
         {
             if (new StatusRules(seen, url).IsRateLimited)

@@ -53,6 +53,7 @@ internal sealed class Judge(RecoveryStatus status)
         return new(seen.Scenario, seen)
         {
             Summary = Summarize(),
+            IsWaitUnmeasured = Waits.IsUnmeasured,
             Recoveries = status.Recoveries,
             Failures = [.. JoinByAdvice([.. FindFailures(late, worker)]), .. costs],
             Details = worker is null || seen.ExitCode is not null ? [] : [.. DescribeWork(late).Select(failure => failure.Problem)],
@@ -96,8 +97,11 @@ internal sealed class Judge(RecoveryStatus status)
 
     private string Summarize()
     {
-        var back = status.BackAfter is { } after && seen.ExitCode is null
-            ? $"back after {Format(after)}" : $"not back after {Format(seen.Now - seen.ReturnedAt)}";
+        if (seen.ExitCode is not null)
+        {
+            return $"longest wait {Waits.Describe()}, exited";
+        }
+        var back = status.BackAfter is { } after ? $"back after {Format(after)}" : $"not back after {Format(seen.Now - seen.ReturnedAt)}";
         var election = seen.Failover is { } failover ? $"new master after {Format(failover.SwitchedAt - failover.CausedAt)}, then " : "";
         return $"longest wait {Waits.Describe()}, {election}{back}";
     }

@@ -26,6 +26,9 @@ internal sealed record Observation(
     /// <summary>The application's, if it has exited.</summary>
     public int? ExitCode { get; init; }
 
+    /// <summary>The application's last lines, if it has exited.</summary>
+    public string[] LastOutput { get; init; } = [];
+
     /// <summary>The exits of each <c>--worker</c> since the fault began.</summary>
     public IReadOnlyList<WorkerExit> WorkerExits { get; init; } = [];
 

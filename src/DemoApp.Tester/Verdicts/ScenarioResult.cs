@@ -1,4 +1,5 @@
 using DemoApp.Tester.Learning;
+using DemoApp.Tester.Processes;
 
 namespace DemoApp.Tester.Verdicts;
 
@@ -38,6 +39,12 @@ internal sealed record ScenarioResult(Scenario Scenario, Observation? Seen)
 
     /// <summary>The commands behind a worker's failure, for <c>--verbose</c> and the reports.</summary>
     public IReadOnlyList<string> Details { get; init; } = [];
+
+    /// <summary>Quotes the last lines of an application that has exited.</summary>
+    public string[] LastOutput => OutputTail.Quote("The command's", Seen?.LastOutput ?? []);
+
+    /// <summary>Whether the verdict says nothing about how long a caller waited.</summary>
+    public bool IsWaitUnmeasured { get; init; }
 
     /// <summary>For how long the test's own process did not run; zero if that was too short to matter.</summary>
     public TimeSpan Stalled { get; init; }

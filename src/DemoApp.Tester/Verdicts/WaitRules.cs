@@ -21,6 +21,9 @@ internal sealed class WaitRules(Observation seen)
     /// <summary>A start is slow in any case, so its requests may take longer.</summary>
     public bool IsTooLong => Longest > seen.Options.MaxWait && !seen.Scenario.StartsApplication;
 
+    /// <summary>Whether the limit applies, but could not be checked. An application that has exited fails in any case.</summary>
+    public bool IsUnmeasured => Longest is null && !seen.Scenario.StartsApplication && seen.ExitCode is null;
+
     /// <summary>Hanging up just after the limit shows whether a client still waits, or has timed out and sleeps.</summary>
     /// <returns>Null if the waits are not measured on the wire.</returns>
     public static TimeSpan? FindHangUpDelay(AppTestOptions options, Baseline baseline, ClientLibrary library) =>

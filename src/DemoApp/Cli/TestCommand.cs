@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Net;
 using System.Security.Cryptography.X509Certificates;
+using System.Text.RegularExpressions;
 using DemoApp.Common;
 using DemoApp.Tester;
 using DemoApp.Tester.Output;
@@ -9,7 +10,7 @@ using static DemoApp.Cli.TestArguments;
 namespace DemoApp.Cli;
 
 /// <summary><c>demoapp test [OPTIONS] -- COMMAND</c> tests whether an application survives the loss of its database.</summary>
-internal sealed class TestCommand : Command
+internal sealed partial class TestCommand : Command
 {
     public const string CommandName = "test";
 
@@ -25,6 +26,7 @@ internal sealed class TestCommand : Command
     private readonly Option<string> checkDuring = new("--check-during");
     private readonly Option<bool> mustServe = new("--must-serve") { Arity = ArgumentArity.Zero };
     private readonly Option<IPAddress> listen = new("--listen") { CustomParser = ParseAddress };
+    private readonly Option<string> password = new("--password");
     private readonly Option<string> server = new("--server");
     private readonly Option<bool> sentinel = new("--sentinel") { Arity = ArgumentArity.Zero };
     private readonly Option<string> masterName = new("--master-name") { CustomParser = ParseMasterName };
@@ -52,7 +54,7 @@ internal sealed class TestCommand : Command
         Array.ForEach<Option>(
         [
             urls, method, headers, data, mustServe, check, checkDuring, server, sentinel, tls, redis, cacert, port, listen, scenarios,
-            workers, ignored, masterName, outage, maxWait, backWithin, learn, startTimeout, name, junit, report, verbose, help,
+            password, workers, ignored, masterName, outage, maxWait, backWithin, learn, startTimeout, name, junit, report, verbose, help,
         ],
         Options.Add);
     }
@@ -90,10 +92,12 @@ internal sealed class TestCommand : Command
           --redis URL            uses your server, redis://[USER:PASSWORD@]HOST:PORT or rediss://
           --cacert FILE          the certificate authority for rediss://
           --port PORT            where the application finds Redis (a free port)
-          --listen ADDRESS       lets containers connect, and anybody else who can reach it (127.0.0.1)
+          --listen ADDRESS       lets containers connect. It needs --password, or one in --redis (127.0.0.1)
+          --password TEXT        the password of the test's own server. The command gets it in REDIS_PASSWORD
 
         Times
-          --max-wait TIME        the longest that a request may take (2s)
+          --max-wait TIME        the longest that a request may take (2s). If you set it, a scenario
+                                 whose wait cannot be measured is not judged
           --back-within TIME     how soon after the database's return it must work again (5s)
           --outage TIME          how long Redis is down in outage (4s) and cold-start (7s)
           --learn TIME           how long the application is watched before the first fault (3s)
@@ -192,6 +196,13 @@ internal sealed class TestCommand : Command
             (options is { UsesSentinel: true, UsesTls: true }, "--tls does not go with --sentinel."),
             (options.UsesSentinel && !options.Listen.Equals(IPAddress.Loopback),
                 "--listen does not go with --sentinel, because the Sentinels hand out addresses on 127.0.0.1."),
+            (options is { ListensBeyondLoopback: true, UsesSentinel: false, Redis: null, Password: null },
+                $"--listen {options.Listen} opens Redis to the network, so it needs a password. Add --password TEXT, and let the "
+                + "application send it."),
+            (options is { Password: not null, Redis: not null }, "--password is for the test's own server. Put yours into --redis."),
+            (options is { Password: not null, UsesSentinel: true }, "--password does not go with --sentinel."),
+            (options.Password is { } text && !PlainPassword().IsMatch(text),
+                "--password needs at least 8 letters, digits, dots, dashes or underscores, and starts with a letter or a digit."),
             (options.Scenarios.Any(NeedsSentinel), $"Add --sentinel for {GetNames(NeedsSentinel)}."),
             (options.Scenarios.Any(RulesOutSentinel), $"With --sentinel, the test cannot run {GetNames(RulesOutSentinel)}. "
                 + $"Use {GetNames(scenario => scenario.FailsOver || scenario.KeepsMaster)}."),
@@ -211,6 +222,10 @@ internal sealed class TestCommand : Command
         bool RulesOutSentinel(Scenario scenario) =>
             options.Scenarios.Contains(scenario) && options.UsesSentinel && scenario is { FailsOver: false, KeepsMaster: false };
     }
+
+    /// <summary>Such a password needs no escaping in a URL, in a connection string, or among the options of redis-server.</summary>
+    [GeneratedRegex(@"\A[A-Za-z0-9][A-Za-z0-9_.-]{7,}\z")]
+    private static partial Regex PlainPassword();
 
     private AppTestOptions ToOptions(ParseResult parsed, string[] application)
     {
@@ -233,6 +248,7 @@ internal sealed class TestCommand : Command
             Ignored = parsed.GetValue(ignored) ?? [],
             UsesTls = parsed.GetValue(tls),
             MaxWait = parsed.GetValue(maxWait) ?? defaults.MaxWait,
+            IsMaxWaitGiven = parsed.GetValue(maxWait) is not null,
             BackWithin = parsed.GetValue(backWithin) ?? defaults.BackWithin,
             StartTimeout = parsed.GetValue(startTimeout) ?? defaults.StartTimeout,
             Learn = parsed.GetValue(learn) ?? defaults.Learn,
@@ -241,6 +257,7 @@ internal sealed class TestCommand : Command
             CheckDuring = parsed.GetValue(checkDuring),
             MustServe = parsed.GetValue(mustServe),
             Listen = parsed.GetValue(listen) ?? defaults.Listen,
+            Password = parsed.GetValue(password),
             Port = parsed.GetValue(port),
             Server = parsed.GetValue(server),
             Redis = parsed.GetValue(redis),

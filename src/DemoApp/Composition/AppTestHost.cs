@@ -88,13 +88,17 @@ internal static class AppTestHost
         await using IRedisServer server = options switch
         {
             { Redis: { } url } => new ExternalServer(url, options.Authorities),
-            { Server: { } program } => new ServerProcess(program, lab.Ports[2], directory, Time),
-            _ => new TestdbServer(lab),
+            { Server: { } program } => new ServerProcess(program, lab.Ports[2], directory, Time) { Password = options.Password },
+            _ => new TestdbServer(lab, options.Password),
         };
         report.Server = server.Name;
         Console.WriteLine(options.Redis is null ? $"Starting {report.Server}" : $"Using {report.Server}");
         await server.StartAsync(ct);
         var flags = await ServerProbe.InspectAsync(server, options.Redis, Time, ct);
+        if (options.ListensBeyondLoopback)
+        {
+            await ServerProbe.RequirePasswordAsync(server, Time, ct);
+        }
         await WarmUp.RunAsync(server, flags, lab.Ports[1], Time, ct);
 
         var log = new WireLog(Time) { Ignored = options.Ignored };
@@ -155,13 +159,15 @@ internal static class AppTestHost
         ["REDIS_API_CA_FILE"] = lab.CaFile,
     };
 
-    private sealed class TestdbServer(StandaloneLab lab) : IRedisServer
+    private sealed class TestdbServer(StandaloneLab lab, string? password) : IRedisServer
     {
         public string Name => "testdb";
 
         public bool IsReplicated => true;
 
-        public Task StartAsync(CancellationToken ct) => lab.StartTestdbAsync(ct);
+        public string? Password => password;
+
+        public Task StartAsync(CancellationToken ct) => lab.StartTestdbAsync(password, ct);
 
         public Task<Stream> ConnectAsync(int cluster, CancellationToken ct) =>
             new ExternalServer(new("127.0.0.1", lab.GetTestdb(cluster).Port)).ConnectAsync(cluster, ct);

@@ -38,8 +38,8 @@ public sealed class AppTestCommandTests : IDisposable
         await process.WaitForExitAsync(TestContext.Current.CancellationToken);
 
         Assert.True(process.ExitCode == 2, lines.Text);
-        Assert.Matches("PASS  dead-connections +longest wait unknown, back after ", lines.Text);
-        Assert.Matches(@"PASS  outage +longest wait \d", lines.Text);
+        Assert.Matches("NOT JUDGED  dead-connections +longest wait unknown, back after .*\n +--max-wait was not checked", lines.Text);
+        Assert.Matches(@"PASS +outage +longest wait \d", lines.Text);
         Assert.Contains("Interrupted.", lines.Text, StringComparison.Ordinal);
         var pid = (await File.ReadAllTextAsync(PidFile, TestContext.Current.CancellationToken)).Trim();
         Assert.DoesNotMatch("^[RSD]", (await Tool.RunAsync("sh", ["-c", $"cut -d' ' -f3 /proc/{pid}/stat"])).Output);

@@ -75,6 +75,19 @@ public sealed class OwnServerTests : IDisposable
         Assert.Contains(message, answer.Error, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("")]
+    [InlineData($"shop:{Password}@")]
+    public async Task Server_ThatServesWithoutAPassword_IsNotOpenedToTheNetwork(string credentials)
+    {
+        await StartAsync("--user", "shop", "on", $">{Password}", "+@all", "~*");
+
+        var answer = await test.RunAsync("--redis", $"redis://{credentials}127.0.0.1:{port}", "--listen", "0.0.0.0", "--", "true");
+
+        Assert.Equal(2, answer.ExitCode);
+        Assert.Contains("but it serves clients without a password", answer.Error, StringComparison.Ordinal);
+    }
+
     private async Task<string> StartWithTlsAsync()
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);

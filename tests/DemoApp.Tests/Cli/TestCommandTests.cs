@@ -12,6 +12,7 @@ public sealed class TestCommandTests
         Assert.Equal(["node", "app.js", "--help", "--url", "--", "A=b"], test.Command);
         Assert.Equal(["outage", "node-failure", "dead-connections"], test.Scenarios.Select(scenario => scenario.Name));
         Assert.Equal((0, 2, 5), (test.Requests.Urls.Count, test.MaxWait.TotalSeconds, test.BackWithin.TotalSeconds));
+        Assert.True(test.IsMaxWaitGiven);
     }
 
     [Fact]
@@ -24,6 +25,7 @@ public sealed class TestCommandTests
         Assert.Equal(["slow", "outage", "failover"], test.Scenarios.Select(scenario => scenario.Name));
         Assert.Equal(
             ("http://localhost:5000/cart?id=1", 0.5, 60), (test.Requests.Urls[0], test.MaxWait.TotalSeconds, test.BackWithin.TotalSeconds));
+        Assert.True(test.IsMaxWaitGiven);
     }
 
     [Fact]
@@ -38,9 +40,10 @@ public sealed class TestCommandTests
     [Fact]
     public async Task Test_WithAPortAndNoCommand_Attaches_AndAllKeepsItsEightScenarios()
     {
-        var test = (await CommandRun.RunAsync("test", "--port", "6379", "--listen", "0.0.0.0", "--scenario", "all")).Test!;
+        var test = (await CommandRun.RunAsync(
+            "test", "--port", "6379", "--listen", "0.0.0.0", "--password", "open-sesame", "--scenario", "all")).Test!;
 
-        Assert.Equal((true, "0.0.0.0"), (test.Attaches, $"{test.Listen}"));
+        Assert.Equal((true, "0.0.0.0", "open-sesame", false), (test.Attaches, $"{test.Listen}", test.Password, test.IsMaxWaitGiven));
         Assert.Equal(
             ["outage", "node-failure", "dead-connections", "slow", "readonly", "restart", "failover", "cold-start"],
             test.Scenarios.Select(scenario => scenario.Name));
@@ -98,6 +101,12 @@ public sealed class TestCommandTests
     [InlineData("--junit . -- app", "--junit is '.'. Use a file, not a folder.")]
     [InlineData("--Lab:Pace=1 -- app", "Unrecognized command or argument '--Lab:Pace=1'")]
     [InlineData("--sentinel --listen 0.0.0.0 -- app", "--listen does not go with --sentinel")]
+    [InlineData("--listen 0.0.0.0 -- app", "--listen 0.0.0.0 opens Redis to the network, so it needs a password.")]
+    [InlineData("--listen 192.0.2.7 --server redis-server -- app", "--listen 192.0.2.7 opens Redis to the network")]
+    [InlineData("--password short -- app", "--password needs at least 8 letters")]
+    [InlineData("--password open,sesame -- app", "--password needs at least 8 letters")]
+    [InlineData("--password open-sesame --redis redis://db -- app", "--password is for the test's own server.")]
+    [InlineData("--password open-sesame --sentinel -- app", "--password does not go with --sentinel.")]
     [InlineData("--sentinel --redis redis://db -- app", "--sentinel starts its own servers")]
     [InlineData("--sentinel --tls -- app", "--tls does not go with --sentinel.")]
     [InlineData("--sentinel --scenario slow,outage,restart -- app", "With --sentinel, the test cannot run outage and restart.")]
