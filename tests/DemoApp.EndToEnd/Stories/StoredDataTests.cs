@@ -314,4 +314,21 @@ public abstract class StoredDataTests(
 
         public sealed class Data() : StoredData("release-98f18e44");
     }
+
+    public sealed class Release5646e619(Release5646e619.Data stored)
+        : StoredDataTests(stored, "5646e619", "20270105-102048-demo-clustera", "Breaking demo-clustera"),
+            IClassFixture<Release5646e619.Data>
+    {
+        [Fact]
+        public Task Cart_HasItsItemsOrderAndWrites_AndIgnoresAResend() => AssertCartAsync(
+            "cart=9e817757785633447b5c7dcdf95da84b; "
+                + "writes=9e817757.2.demo-clustera:26.demo-clustera!1-1799144445386.demo-clusterb:1.demo-clusterb!1-1799144448506",
+            order: "920AFA00");
+
+        [Fact]
+        public Task RefreshRate_IsTakenAgain() => Until.SeenAsync(
+            "the refresh rate", async () => (int)(await JsonAsync("/api/v1/audience/refresh"))["seconds"]!, seconds => seconds == 7);
+
+        public sealed class Data() : StoredData("release-5646e619");
+    }
 }
