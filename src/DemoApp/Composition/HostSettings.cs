@@ -38,8 +38,6 @@ internal static class HostSettings
         {
             builder.Configuration.OpenToRoom();
         }
-        builder.Services.AddFormerLogCategories();
-        builder.Services.AddReleasedLoggers();
         return target;
     }
 
