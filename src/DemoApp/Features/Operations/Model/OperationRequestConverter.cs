@@ -1,6 +1,5 @@
 using System.Reflection;
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 
 namespace DemoApp.Features.Operations.Model;
@@ -12,9 +11,6 @@ namespace DemoApp.Features.Operations.Model;
 internal sealed class OperationRequestConverter : JsonConverter<OperationRequest>
 {
     private static readonly string[] ExampleClusters = ["demo-clustera", "demo-clusterb"];
-
-    /// <summary>Earlier releases wrote these fields for every kind, also as null, and scripts may rely on them.</summary>
-    private static readonly string[] CommonFields = ["kind", "clusters", "cluster", "service", "pods", "confirm", "timeLimit", "then"];
 
     public override OperationRequest Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
     {
@@ -35,16 +31,8 @@ internal sealed class OperationRequestConverter : JsonConverter<OperationRequest
         return (OperationRequest)constructor.Invoke(BindingFlags.DoNotWrapExceptions, binder: null, values, culture: null);
     }
 
-    public override void Write(Utf8JsonWriter writer, OperationRequest value, JsonSerializerOptions options)
-    {
-        var json = new JsonObject(CommonFields.Select(name => KeyValuePair.Create(name, (JsonNode?)null)));
-        foreach (var (name, field) in value.ToJson())
-        {
-            json[name] = field?.DeepClone();
-        }
-
-        json.WriteTo(writer);
-    }
+    public override void Write(Utf8JsonWriter writer, OperationRequest value, JsonSerializerOptions options) =>
+        value.ToJson().WriteTo(writer);
 
     /// <summary>Leaves out a null in a field that any kind has, because generated clients send the fields of all kinds.</summary>
     private static Dictionary<string, JsonElement> ReadFields(JsonElement body)
