@@ -4,22 +4,12 @@ var app = WebApplication.Create();
 if (args.Contains("--resilient"))
 {
     var urls = app.Configuration["REDIS_URLS"] ?? "redis://127.0.0.1:11069,redis://127.0.0.1:12069";
-    // Earlier versions of this example also added by GET. Do not copy that, because browsers and proxies repeat a GET at will.
-    app.Use((http, next) =>
-    {
-        if (HttpMethods.IsGet(http.Request.Method))
-        {
-            http.Request.Method = HttpMethods.Post;
-        }
-        return next(http);
-    });
-    app.UseRouting();
     await app.MapResilientCartAsync(urls.Split(','));
 }
 else
 {
     var redis = await ConnectionMultiplexer.ConnectAsync(app.Configuration.GetConnectionString("redis") ?? "127.0.0.1:11069");
-    app.MapMethods("/cart", ["POST", "GET"], async () =>
+    app.MapPost("/cart", async () =>
     {
         try
         {

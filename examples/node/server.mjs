@@ -25,6 +25,10 @@ createServer(async (request, response) => {
     response.writeHead(404).end();
     return;
   }
+  if (request.method !== "POST") {
+    response.writeHead(405, { allow: "POST" }).end();
+    return;
+  }
   // The first cluster that is connected gets the request.
   const redis = clients.find((client) => client.status === "ready") ?? clients[0];
   try {

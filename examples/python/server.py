@@ -55,9 +55,5 @@ class Cart(BaseHTTPRequestHandler):
         self.end_headers()
         self.wfile.write(json.dumps({"kettles": kettles}).encode())
 
-    def do_GET(self) -> None:
-        """Serves older callers. A write belongs in a POST."""
-        self.do_POST()
-
 
 ThreadingHTTPServer(("127.0.0.1", int(os.environ.get("PORT", "5000"))), Cart).serve_forever()

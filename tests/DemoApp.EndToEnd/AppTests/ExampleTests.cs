@@ -73,8 +73,8 @@ public sealed class ExampleTests(SideBySide runs)
             const string expires = "[ $(redis-cli --tls --cacert $REDIS_CA_FILE -p $REDIS_PORT -n 3 TTL kettles) -gt 0 ]";
             return
             [
-                "--server", CondaTools.Find("redis-server"), "--tls", "--url", test.Url, "--scenario", "demotion", "--check", expires,
-                "--", "sh", "-c", start, row, .. GetCommand("csharp"),
+                "--server", CondaTools.Find("redis-server"), "--tls", "-X", "POST", "--url", test.Url, "--scenario", "demotion",
+                "--check", expires, "--", "sh", "-c", start, row, .. GetCommand("csharp"),
             ];
         }
         if (row.Split('-') is [var language, "resilient"])
@@ -88,7 +88,7 @@ public sealed class ExampleTests(SideBySide runs)
             "node" => "readonly",
             _ => "dead-connections",
         };
-        return ["--url", test.Url, "--scenario", $"outage,{second}", "--", .. GetCommand(row)];
+        return ["-X", "POST", "--url", test.Url, "--scenario", $"outage,{second}", "--", .. GetCommand(row)];
     }
 
     internal static string[] GetCommand(string language) => language switch

@@ -30,7 +30,10 @@ public sealed class SentinelAndTlsCommandTests : IDisposable
         };
 
         var answer = await test.RunAsync(
-            ["--tls", "--url", test.Url, "--scenario", "node-failure", "--max-wait", "20s", "--back-within", "20s", "--", .. command]);
+        [
+            "--tls", "-X", runtime == "dotnet" ? "GET" : "POST", "--url", test.Url, "--scenario", "node-failure", "--max-wait", "20s",
+            "--back-within", "20s", "--", .. command,
+        ]);
 
         Assert.True(answer.ExitCode == 0, answer.Output + answer.Error);
     }

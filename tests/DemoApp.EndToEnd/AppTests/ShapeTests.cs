@@ -85,7 +85,7 @@ public sealed class ShapeTests(SideBySide runs)
 
     internal static string[] GetArguments(string row, AppTestCommand test, string folder) => row.Split('-') switch
     {
-        ["manual", var language] => ["--url", test.Url, "--", .. ExampleTests.GetCommand(language), "--resilient"],
+        ["manual", var language] => ["-X", "POST", "--url", test.Url, "--", .. ExampleTests.GetCommand(language), "--resilient"],
         [_, "seed" or "reseed"] and [_, var shape] => ["--url", test.Url, "--scenario", TwoScenarios, "--", Python, Script, shape],
         [_, "migration" or "lazy"] and [_, var shape] =>
             ["--url", test.Url, "--scenario", $"{TwoScenarios},slow", "--", Python, Script, shape, Path.Combine(folder, row)],

@@ -81,8 +81,8 @@ public sealed partial class ArchiveTests(UnpackedArchive archive) : IClassFixtur
         // The limits are wide because other labs run beside this test. ExampleTests checks the default limits.
         var answer = await archive.RunAsync(
             [
-                "test", "--url", $"http://127.0.0.1:{port}/cart", "--scenario", "node-failure", "--max-wait", "10s", "--back-within", "30s",
-                "--report", "report.html", "--", node, server, "--resilient",
+                "test", "-X", "POST", "--url", $"http://127.0.0.1:{port}/cart", "--scenario", "node-failure", "--max-wait", "10s",
+                "--back-within", "30s", "--report", "report.html", "--", node, server, "--resilient",
             ],
             $"PORT={port}");
 
