@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using DemoApp.Redis.Connections;
 using DemoApp.Redis.Probing;
+using DemoApp.Redis.Routes;
 using StackExchange.Redis;
 
 namespace DemoApp.Redis;
@@ -52,7 +53,10 @@ internal sealed class WriteCheck(TestdbOptions options, TimeProvider time, ILogg
             var others = connections.Keys.Where(other => other != site).ToArray();
             var arrived = await Task.WhenAll(others.Select(other =>
                 new ReplicationMarker(time).ArrivesAsync(database, connections[other].Database!, ArrivalTimeout, ct)));
-            return new(site, null, [.. others.Where((_, index) => !arrived[index])]);
+            // A shop with one database never fails back.
+            var deniesPubSub = others.Length > 0
+                && !await ReplicationHeartbeat.IsAllowedAsync(database).WaitAsync(options.ProbeLimit, time, ct);
+            return new(site, null, [.. others.Where((_, index) => !arrived[index])]) { DeniesPubSub = deniesPubSub };
         }
         catch (Exception e) when (e is RedisException or RedisCommandException or TimeoutException)
         {
@@ -90,6 +94,9 @@ internal sealed record WriteResult(string Site, string? Error, ImmutableArray<st
 {
     /// <inheritdoc cref="TestdbHealth.Remedy"/>
     public string? Remedy { get; init; }
+
+    /// <summary>Whether the user's ACL forbids the messages that a failback waits for.</summary>
+    public bool DeniesPubSub { get; init; }
 
     /// <summary>The database's error reply, such as READONLY. It is null after a timeout or a broken connection.</summary>
     public PingResult? Refusal { get; init; }

@@ -12,6 +12,7 @@ internal sealed partial class FailbackCheck(TimeSpan maxLag, TimeProvider time, 
 {
     private readonly ReplicationMarker marker = new(time);
     private readonly ReplicationHeartbeat heartbeat = new(time);
+    private bool hasWarned;
 
     public async Task<bool> IsCaughtUpAsync(IDatabase mine, IDatabase theirs, CancellationToken ct)
     {
@@ -20,18 +21,21 @@ internal sealed partial class FailbackCheck(TimeSpan maxLag, TimeProvider time, 
             return false;
         }
 
-        try
+        var mayUsePubSub = await ReplicationHeartbeat.IsAllowedAsync(mine).WaitAsync(ct)
+            && await ReplicationHeartbeat.IsAllowedAsync(theirs).WaitAsync(ct);
+        if (mayUsePubSub)
         {
             return await heartbeat.ArrivesAsync(theirs, mine, maxLag, ct) && await heartbeat.ArrivesAsync(mine, theirs, maxLag, ct);
         }
-        catch (RedisServerException error) when (error.Message.StartsWith("NOPERM", StringComparison.Ordinal))
+
+        if (!hasWarned)
         {
-            // The ACL that earlier releases documented has no channels, and such a shop must still fail back.
-            LogNoChannels(logger);
-            return true;
+            hasWarned = true;
+            LogDenied(logger, ReplicationHeartbeat.Remedy);
         }
+        return false;
     }
 
-    [LoggerMessage(LogLevel.Warning, "Route group: the failback relies on keys alone. Add &shop:* +@pubsub to the Redis user's ACL")]
-    private static partial void LogNoChannels(ILogger logger);
+    [LoggerMessage(LogLevel.Warning, "Route group: the shop cannot fail back, because its Redis user may not use pub/sub. {Remedy}")]
+    private static partial void LogDenied(ILogger logger, string remedy);
 }

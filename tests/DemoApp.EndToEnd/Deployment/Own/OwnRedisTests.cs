@@ -84,6 +84,24 @@ public sealed partial class OwnRedisTests
     }
 
     [Fact]
+    public async Task Check_OfAUserWithoutPubSub_NamesThePermission_IfTheShopCanFailBack()
+    {
+        await using var lab = await DemoProgram.StartAsync();
+        foreach (var rules in (string[][])[["allchannels", "-@pubsub"], ["resetchannels"]])
+        {
+            using var redis = new PlainRedis();
+            await redis.StartAsync(["--user", "default", "on", "nopass", "~*", "+@all", .. rules]);
+
+            var alone = await OwnSetup.CheckAsync("--redis", $"redis://{redis.Address}");
+            var both = await OwnSetup.CheckAsync([.. OwnSetup.Contexts(lab.Kubeconfig), $"--Clusters:0:Testdb={redis.Address}"]);
+
+            Assert.True(alone.Ok);
+            var check = Assert.Single(both.Checks, check => check.Name == "failback");
+            Assert.Equal(("demo-clustera", "Add these rules to the user's ACL: &shop:* +@pubsub"), (check.Cluster, check.Remedy));
+        }
+    }
+
+    [Fact]
     public async Task Check_WithoutATarget_SaysWhatItNeeds_AndNamesAMisspeltFlag()
     {
         await using var check = DemoProgram.Launch("1", "check", "--contxt", "a");

@@ -87,9 +87,15 @@ public sealed class GroupRouteTests : IDisposable
 
         if (mayUseChannels)
         {
-            await Until.TrueAsync("two heartbeats", async () => await CopyKeysAsync() == own.Port || messages.Count >= 30);
+            await Until.TrueAsync("two heartbeats", async () => await CopyKeysAsync() == own.Port || messages.Count >= 31);
             Assert.Equal(other.Port, await WriteAsync(shop));
             cutChannel = default;
+        }
+        else
+        {
+            await Until.TrueAsync("three attempts", async () => await CopyKeysAsync() == own.Port || copied.Count > 6);
+            Assert.Equal(other.Port, await WriteAsync(shop));
+            return;
         }
 
         await Until.TrueAsync("the failback", async () => await CopyKeysAsync() == own.Port);

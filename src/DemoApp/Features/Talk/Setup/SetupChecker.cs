@@ -92,6 +92,10 @@ internal sealed class SetupChecker(ObservedStates states, OperationAccess access
             foreach (var write in writes)
             {
                 yield return SetupRules.Write(write, world);
+                if (SetupRules.Failback(write) is { } failback)
+                {
+                    yield return failback;
+                }
             }
         }
 

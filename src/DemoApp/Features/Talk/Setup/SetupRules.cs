@@ -6,6 +6,7 @@ using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
 using DemoApp.Platform.Targets;
 using DemoApp.Redis;
+using DemoApp.Redis.Routes;
 using static DemoApp.Features.Talk.Setup.CheckStatus;
 
 namespace DemoApp.Features.Talk.Setup;
@@ -120,6 +121,17 @@ internal static class SetupRules
 
         var others = Wording.List(world.Names.Where(name => name != write.Site));
         return new(write.Site, "write", Pass, others.Length == 0 ? "The shop's commands work." : $"A write arrives in {others}.");
+    }
+
+    public static SetupCheck? Failback(WriteResult write)
+    {
+        if (!write.DeniesPubSub)
+        {
+            return null;
+        }
+        return new(
+            write.Site, "failback", Fail, "The Redis user may not use pub/sub, so a shop on the route group would never fail back.",
+            ReplicationHeartbeat.Remedy);
     }
 
     public static SetupCheck Repair(ClusterSnapshot cluster, ObservedState world)
