@@ -46,7 +46,7 @@ test("WorkerAndInlineScript_ForEveryResponse_AgreeWithTheTable", async (t) => {
   const SHOWN = { none: "away page", noBackend: "away page", replaced: "fetched again", signIn: "unchanged", demoApp: "unchanged" };
   for (const response of allResponses()) {
     const sender = senderOf(headOf(response)), where = `${response?.status} from ${sender}`;
-    assert.equal(await navigate("/?sign-in", response), SHOWN[sender], where);
+    assert.equal(await navigate("/", response), SHOWN[sender], where);
 
     const body = await response?.text() ?? null;
     let isLive = false;

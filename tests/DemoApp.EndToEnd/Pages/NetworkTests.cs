@@ -35,7 +35,7 @@ public sealed class NetworkTests(PagesLab lab) : PagesLabTests(lab)
             "**/*", route => route.FulfillAsync(new() { Status = status, ContentType = "text/html", Body = "<h1>Hotel</h1>" }));
 
         await Expect(page.Locator("dialog.away")).ToContainTextAsync("instead of the demo");
-        await Expect(page.Locator("dialog.away a")).ToHaveAttributeAsync("href", "/?sign-in");
+        await Expect(page.Locator("dialog.away a")).ToHaveAttributeAsync("href", "/");
         await page.UnrouteAllAsync();
         await Expect(page.Locator("dialog.away")).ToBeHiddenAsync();
         Assert.NotEqual(0, await page.Locator(".card").CountAsync());

@@ -12,7 +12,7 @@ public sealed partial class SecretsTests(SharedLab shared)
 
     private static readonly string[] Places =
     [
-        "/", "/sites/demo-clusterb", "/admin", "/admin/sign-in", "/admin/sign-in?token=wrong", "/stage", "/stage/address", "/report", "/metrics", "/health",
+        "/", "/sites/demo-clusterb", "/admin", "/admin/sign-in", "/admin/sign-in?token=wrong", "/stage", "/stage/invitation", "/report", "/metrics", "/health",
         "/version", "/api/v1/live", "/api/v1/clusters", "/api/v1/operations", "/api/v1/operations/stop", "/api/v1/timeline?minutes=120", "/api/v1/audience",
         "/api/v1/report", "/api/v1/report?format=md", "/api/v1/report?format=html", "/api/v1/report?format=csv", "/api/v1/reports", "/api/v1/strategies",
         "/api/v1/me", "/api/v1/sites/demo-clustera/shop", "/swagger/v1/swagger.json", "/nothing/here",

@@ -32,8 +32,7 @@ const WORDS = {
 export function awayWords(obstacle) {
   const { title, text, todo, link } = WORDS[obstacle];
   const last = node("p", todo ?? "");
-  // The service worker of an earlier release lets a sign-in page through only with this query.
-  if (link) last.append(node("a", link, { href: rooted("/?sign-in") }));
+  if (link) last.append(node("a", link, { href: rooted("/") }));
   return [
     node("h1", title, { id: "away-title" }),
     node("p", "This is not part of the demo.", { className: "away-not" }),

@@ -18,8 +18,6 @@ internal static class StageEndpoints
         stage.MapGet("/", () => new HtmlResult(StagePage.Create()));
         stage.MapGet("/qr.svg", (HttpContext http, StageOptions options, IServer server) =>
             TypedResults.Content(QrCode.Svg(AddressOf(http, options, server)), "image/svg+xml"));
-        stage.MapGet("/address", (HttpContext http, StageOptions options, IServer server) =>
-            TypedResults.Text(RoomAddress.Of(http, options, server)));
         stage.MapGet("/invitation", (HttpContext http, StageOptions options, IServer server) =>
         {
             http.Response.Headers.CacheControl = "no-store";

@@ -79,7 +79,7 @@ public sealed class CalicoWorkshopTests : IDisposable
             $"--Clusters:1:Testdb=127.0.0.1:{lab.TestdbPorts[1]}"))
         {
             await demo.ReadyToReportAsync();
-            Assert.Contains("192.0.2.7", (await demo.PageAsync("/stage/address")).Body);
+            Assert.Contains("192.0.2.7", (await demo.PageAsync("/stage/invitation")).Body);
 
             await RunAsync(breaking);
             await demo.StatusBecomesAsync("/", 504);

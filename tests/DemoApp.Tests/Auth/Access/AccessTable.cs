@@ -67,7 +67,6 @@ internal static partial class AccessTable
         new("GET", "/away.html", Caller.Anonymous),
         new("GET", "/stage/", Caller.Anonymous),
         new("GET", "/stage/qr.svg", Caller.Anonymous),
-        new("GET", "/stage/address", Caller.Anonymous),
         new("GET", "/stage/invitation", Caller.Anonymous),
         new("GET", "/admin/", Caller.Anonymous),
         new("GET", "/admin/sign-in", Caller.Anonymous),

@@ -19,7 +19,7 @@ public sealed class TrustedProxiesTests(RunningApplication program) : IClassFixt
         using var client = program.Client();
         using var answer = await client.SignInAsync(RunningApplication.Passcode, ("X-Forwarded-Proto", "https"), ("X-Forwarded-For", "203.0.113.7"));
         Assert.DoesNotContain("; secure", answer.Given(SignInCalls.Cookie), StringComparison.OrdinalIgnoreCase);
-        using var host = await client.SendAsync(HttpMethod.Get, "/stage/address", null, ("X-Forwarded-Host", "evil.example"));
+        using var host = await client.SendAsync(HttpMethod.Get, "/stage/invitation", null, ("X-Forwarded-Host", "evil.example"));
         Assert.DoesNotContain("evil", await host.Content.ReadAsStringAsync(TestContext.Current.CancellationToken), StringComparison.Ordinal);
     }
 
