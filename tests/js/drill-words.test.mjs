@@ -55,8 +55,8 @@ test("the stage counts teams", () => {
 });
 
 test("a concealed screen has no operations, faults or diagnosis", () => {
-  const feed = withoutCause({ operations: [{ kind: "fault" }], clusters: [{ name: "a", faults: [{}], needsRepair: true }] });
-  assert.deepEqual(feed, { operations: [], clusters: [{ name: "a", faults: [], needsRepair: false }] });
+  const feed = withoutCause({ operations: [{ kind: "fault" }], clusters: [{ name: "a", faults: [{}] }] });
+  assert.deepEqual(feed, { operations: [], clusters: [{ name: "a", faults: [] }] });
   assert.deepEqual(withoutDiagnosis({ database: { state: "Silent", status: ["silent, needs repair"] } }).database.status, ["silent"]);
   const full = { database: { state: "Down", status: ["returns errors"], rejects: true } };
   assert.deepEqual(withoutDiagnosis(full).database.status, ["returns errors"]);

@@ -194,8 +194,13 @@ public sealed class PlanPropertyTests(PlanPropertyTests.RecordedLab shared) : IC
         static async Task<string> StateAsync(DemoProgram program)
         {
             var clusters = JsonNode.Parse(await program.Http.GetStringAsync("/api/v1/clusters", TestContext.Current.CancellationToken))!;
-            return string.Join("; ", clusters.AsArray().Select(cluster =>
-                $"{cluster!["state"]} {cluster["health"]} {cluster["faults"]!.AsArray().Count} {cluster["pods"]!.AsArray().Count}"));
+            return string.Join("; ", clusters.AsArray().Select(cluster => Describe(cluster!)));
+        }
+
+        static string Describe(JsonNode cluster)
+        {
+            var state = $"{cluster["diagnosis"]!["phase"]}" == "Recovering" ? "Recovering" : $"{cluster["database"]!["status"]}";
+            return $"{state} {cluster["health"]} {cluster["faults"]!.AsArray().Count} {cluster["pods"]!.AsArray().Count}";
         }
     }
 

@@ -83,7 +83,7 @@ public sealed class RestartTests
         await after.RecRunsAgainAsync("demo-clusterb");
         Assert.True(await after.StatusAsync("/") is 500 or 504);
         // The repair needs the controllers. They have taken over the running database without an interruption.
-        await Until.SeenAsync("the silent database", after.ClusterAsync, cluster => $"{cluster["state"]}" == "Silent");
+        await Until.SeenAsync("the silent database", after.ClusterAsync, cluster => cluster.AwaitsRepair());
         await after.DoAsync(Requests.Repair);
         Assert.Equal([200], page.Statuses);
     }
@@ -101,7 +101,7 @@ public sealed class RestartTests
         await using var after = await DemoProgram.RestartAsync(before);
 
         Assert.Equal(200, await after.StatusAsync("/"));
-        await Until.SeenAsync("the silent database", after.ClusterAsync, cluster => $"{cluster["state"]}" == "Silent");
+        await Until.SeenAsync("the silent database", after.ClusterAsync, cluster => cluster.AwaitsRepair());
         await Until.SeenAsync("the resumed run", () => ReportAsync(after), run => run.Status() == "running");
         await after.DoAsync(Requests.Reset);
         var ended = await Until.SeenAsync("the end of the run", () => ReportAsync(after), run => run.Status() == "ended");

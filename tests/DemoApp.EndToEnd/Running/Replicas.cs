@@ -70,6 +70,8 @@ internal static class Replicas
 
     public static string Status(this JsonNode operation) => operation["status"]!.GetValue<string>();
 
+    public static bool AwaitsRepair(this JsonNode cluster) => $"{cluster["diagnosis"]!["phase"]}" == "AwaitingRepair";
+
     public static string Id(this JsonNode operation) =>
         operation["id"]?.GetValue<string>() ?? throw new InvalidOperationException($"This is no operation: {operation}");
 }

@@ -166,7 +166,7 @@ public sealed class LessonTests
         await before.ReadyToReportAsync();
         await before.KubectlAsync(
             "-n", "redis", "patch", "rec", "demo-clustera", "--type", "merge", "-p", """{"spec":{"clusterRecovery":true}}""");
-        await Until.SeenAsync("the pods", before.ClusterAsync, cluster => (bool)cluster["needsRepair"]!);
+        await Until.SeenAsync("the pods", before.ClusterAsync, cluster => cluster.AwaitsRepair());
         await before.DoAsync(Requests.Repair);
         var report = await Until.SeenAsync("the run's end", () => GetAsync(before, "report"), run => $"{run["status"]}" == "ended");
 

@@ -15,7 +15,7 @@ public sealed class YourRequestTests
 
         await lab.KubectlAsync(
             "-n", "redis", "patch", "rec", "demo-clustera", "--type", "merge", "-p", """{"spec":{"clusterRecovery":true}}""");
-        await Until.SeenAsync("the pods", lab.ClusterAsync, cluster => (bool)cluster["needsRepair"]!);
+        await Until.SeenAsync("the pods", lab.ClusterAsync, cluster => cluster.AwaitsRepair());
         await lab.StatusBecomesAsync("/", 504);
 
         var request = (await GetAsync("sites/demo-clustera/shop"))["request"]!;

@@ -754,7 +754,6 @@ export interface components {
             endpoints?: number | null;
             failure?: string | null;
             incident?: (components["schemas"]["ClusterIncident"] | (never | null)) | null;
-            readonly inRecovery: boolean;
             nodes: components["schemas"]["NodesView"];
             phase: components["schemas"]["ClusterPhase"];
             repair: components["schemas"]["RepairNeed"];
@@ -792,8 +791,6 @@ export interface components {
         ClusterStart: {
             diagnosis?: (components["schemas"]["ClusterDiagnosis"] | (never | null)) | null;
             facts?: (components["schemas"]["RecordedFacts"] | (never | null)) | null;
-            health: components["schemas"]["Health"];
-            lesson?: (string & (components["schemas"]["Lesson"] | (null))) | null;
             name: string;
             values: {
                 Attendees?: string;
@@ -826,10 +823,8 @@ export interface components {
             home: boolean;
             kubectl: string;
             kubernetes: boolean;
-            lesson?: (string & (components["schemas"]["Lesson"] | (null))) | null;
             missingRights: components["schemas"]["MissingRight"][];
             name: string;
-            needsRepair: boolean;
             next: components["schemas"]["NextStep"];
             notAllowed: string[];
             observedAt?: string | null;
@@ -838,7 +833,6 @@ export interface components {
             recTable: components["schemas"]["TableSnapshot"];
             route: components["schemas"]["RouteView"];
             stale: components["schemas"]["StaleResource"][];
-            state: components["schemas"]["ClusterState"];
         };
         Condition: {
             cluster: string;
@@ -1044,7 +1038,6 @@ export interface components {
             number: number;
             title: string;
         };
-        Lesson: "NoPods" | "PodsBack";
         LessonBody: {
             cluster?: string | null;
         };
@@ -1689,10 +1682,8 @@ export interface components {
             facts?: {
                 [key: string]: components["schemas"]["RecordedFacts"];
             } | null;
-            health?: (string & (components["schemas"]["Health"] | (null))) | null;
             kind: components["schemas"]["EventKind"];
             label?: string | null;
-            lesson?: (string & (components["schemas"]["Lesson"] | (null))) | null;
             marks?: string[] | null;
             operation?: string | null;
             outage?: (components["schemas"]["OutageStatus"] | (never | null)) | null;
@@ -2894,9 +2885,7 @@ export interface operations {
     };
     postOperationsNext: {
         parameters: {
-            query?: {
-                act?: string;
-            };
+            query?: never;
             header?: never;
             path: {
                 id: string;
@@ -2911,14 +2900,6 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["OperationView"];
-                };
-            };
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["ProblemDetails"];
                 };
             };
             401: {

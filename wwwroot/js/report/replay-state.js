@@ -1,7 +1,7 @@
 // A stored run at one moment, as the feed would have shown it then. Pure.
 import { captionOf } from "../shared/caption.js";
 import { frameAt, historyOf } from "../shared/history.js";
-import { clusterState, pageState } from "../shared/words.js";
+import { clusterState, isFailing, pageState } from "../shared/words.js";
 
 const ANSWERS = [["ok", "Ok"], ["refused", "Refused"], ["silent", "Silent"], ["busy", "Other"], ["other", "Other"]];
 /** A clicker does not stop at a moment that lasts fewer seconds than this, unless it has a takeaway or ends an act. */
@@ -36,12 +36,23 @@ export function momentsOf(report, history) {
   const moments = [];
   for (const { at, clusters, outage: { act } } of history.frames) {
     const last = moments.at(-1);
-    const states = clusters.map(pageState), takeaways = clusters.map(({ lesson }) => lesson).filter(Boolean);
+    const states = clusters.map(pageState), takeaways = clusters.map(takeawayOf).filter(Boolean);
     if (last?.act !== act || last.states.join() !== states.join() || last.takeaways.join() !== takeaways.join()) {
       moments.push({ offset: offsetOf(report, at), act, states, takeaways });
     }
   }
   return moments;
+}
+
+/**
+ * Returns which of the story's two takeaways a cluster shows, if any.
+ * @param {import("../shared/history.js").PastCluster} cluster
+ * @returns {"NoPods" | "PodsBack" | null}
+ */
+function takeawayOf(cluster) {
+  const { phase, nodes } = cluster.diagnosis;
+  if (phase === "AwaitingRepair") return "PodsBack";
+  return nodes.quorum === false && nodes.ready === 0 && isFailing(clusterState(cluster)) ? "NoPods" : null;
 }
 
 /** Returns the stage's headline and caption at an offset. */

@@ -9,7 +9,7 @@
  * @returns {Feed} the feed without operations and faults
  */
 export function withoutCause(feed) {
-  return { ...feed, operations: [], clusters: feed.clusters.map((cluster) => ({ ...cluster, faults: [], needsRepair: false })) };
+  return { ...feed, operations: [], clusters: feed.clusters.map((cluster) => ({ ...cluster, faults: [] })) };
 }
 
 /**

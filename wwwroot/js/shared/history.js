@@ -3,7 +3,7 @@
 import { OWN } from "./words.js";
 
 /** @typedef {{ name: string, cluster: string | null }} Step What somebody did, such as "Fail over". */
-/** @typedef {Partial<Record<TimelineEvent["kind"], string>> & Pick<Cluster, "diagnosis" | "lesson">} Values */
+/** @typedef {Partial<Record<TimelineEvent["kind"], string>> & Pick<Cluster, "diagnosis">} Values */
 /** @typedef {{ status: string, since: string }} Observed */
 /** @typedef {Pick<Cluster, "name" | "diagnosis"> & { database: Observed, route: Observed }} PastCluster */
 /** @typedef {(Report | Timeline) & Partial<Pick<Report, "outageAtStart"> & Pick<Timeline, "at">>} Recording */
@@ -30,7 +30,7 @@ export const emptyHistory = { frames: [], samples: [], bands: [] };
  * @returns {History}
  */
 export function historyOf(record, from) {
-  const start = (record.start ?? []).map(({ name, values, lesson, diagnosis }) => [name, { ...values, lesson, diagnosis }]);
+  const start = (record.start ?? []).map(({ name, values, diagnosis }) => [name, { ...values, diagnosis }]);
   return extendHistory({ ...emptyHistory, frames: [frameOf(Object.fromEntries(start), from, record.outageAtStart)] }, record);
 }
 
@@ -41,9 +41,9 @@ export function historyOf(record, from) {
  */
 export function extendHistory(history, { at: answeredAt = "", events, seconds, bands }) {
   const frames = [...history.frames];
-  for (const { at, cluster, kind, value, lesson, diagnoses, outage, step } of events) {
+  for (const { at, cluster, kind, value, diagnoses, outage, step } of events) {
     const last = frames[frames.length - 1], values = { ...last.values };
-    if (cluster && diagnoses && cluster in diagnoses) values[cluster] = { ...values[cluster], [kind]: value, lesson };
+    if (cluster && diagnoses && cluster in diagnoses) values[cluster] = { ...values[cluster], [kind]: value };
     for (const [name, diagnosis] of Object.entries(diagnoses ?? {})) values[name] = { ...values[name], diagnosis };
     const frame = frameOf(values, Math.max(last.at, Date.parse(at)), outage, last);
     frames.push({ ...frame, step: step ? { name: step, cluster } : undefined });
@@ -95,12 +95,12 @@ function frameOf(values, at, outage, previous) {
 
 /** @param {string} name @param {Values} values @param {number} at @param {PastCluster} [previous] */
 function clusterOf(name, values, at, previous) {
-  const { diagnosis, lesson, Route: service = OWN, Database: status = "Unknown" } = values;
+  const { diagnosis, Route: service = OWN, Database: status = "Unknown" } = values;
   const federated = rows(values.Federated).map(([target, health]) => ({ target, status: health, ready: true }));
   /** @param {Observed | undefined} before @param {string} now */
   const since = (before, now) => (before?.status === now ? before.since : new Date(at).toISOString());
   return {
-    name, diagnosis, lesson, connected: values.Reach !== "no", kubernetes: values.Reach !== "none",
+    name, diagnosis, connected: values.Reach !== "no", kubernetes: values.Reach !== "none",
     rec: (values.Rec ?? "none") === "none" ? null : { state: values.Rec },
     database: { name: OWN, status, since: since(previous?.database, status) },
     route: { service, status: diagnosis.shop, since: since(previous?.route, diagnosis.shop) },

@@ -10,9 +10,6 @@ namespace DemoApp.Features.Diagnosis;
 internal sealed record ClusterDiagnosis(
     ClusterPhase Phase, NodesView Nodes, TestdbStatus Shop, RepairNeed Repair, ClusterIncident? Incident = null, string? Failure = null)
 {
-    /// <summary>Whether the phase is Recovering.</summary>
-    public bool InRecovery => Phase == ClusterPhase.Recovering;
-
     /// <summary>The number of ready endpoints of the Service that the shop uses. Null without one, or if unknown or hidden.</summary>
     public int? Endpoints { get; init; }
 
@@ -28,6 +25,8 @@ internal sealed record ClusterDiagnosis(
 
     /// <summary>Whether it was Healthy at any time since DemoApp started. Until then, it may merely be starting.</summary>
     internal bool HasBeenHealthy => ReadyWhenHealthy is not null;
+
+    internal bool InRecovery => Phase == ClusterPhase.Recovering;
 
     internal ClusterIncident? OpenIncident => Incident is { EndedAt: null } ? Incident : null;
 

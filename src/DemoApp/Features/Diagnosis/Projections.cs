@@ -4,7 +4,7 @@ using DemoApp.Redis;
 
 namespace DemoApp.Features.Diagnosis;
 
-/// <summary>Derives the API's other words for a cluster from its phase. Scripts and stored reports depend on them.</summary>
+/// <summary>Derives what follows from a cluster's phase, such as its health and the name of its failure.</summary>
 internal static class Projections
 {
     public static Health HealthOf(ClusterDiagnosis cluster)
@@ -32,13 +32,6 @@ internal static class Projections
         Intent.Repair or Intent.Heal => Act.Repair,
         Intent.Reset => Act.Reset,
         _ => Act.Healthy,
-    };
-
-    public static Lesson? LessonOf(ClusterDiagnosis cluster) => cluster switch
-    {
-        { Phase: ClusterPhase.AwaitingRepair } => Lesson.PodsBack,
-        { Nodes: { Quorum: false, Ready: 0 }, Facts.IsDatabaseDown: true } => Lesson.NoPods,
-        _ => null,
     };
 
     /// <summary>Returns the first sign of a failure that somebody with kubectl would see, or null.</summary>
@@ -118,13 +111,4 @@ internal enum RepairNeed
     Unknown,
     /// <summary>The operator has finished a recovery, and the database has not returned.</summary>
     Needed,
-}
-
-/// <summary>The two states whose takeaways the story exists to show. They have nothing to do with the lessons that are played.</summary>
-internal enum Lesson
-{
-    /// <summary>No pod is ready, so there is no quorum and no database.</summary>
-    NoPods,
-    /// <summary>The operator has brought the pods back, but not the database.</summary>
-    PodsBack,
 }

@@ -50,22 +50,6 @@ internal sealed class ClusterViews(
     public ImmutableArray<ClusterView> For(ClaimsPrincipal? caller) =>
         story.IsHiddenFrom(caller) ? [.. Current.Select(cluster => cluster.WithoutCause())] : Current;
 
-    private static ClusterState StateOf(ClusterDiagnosis cluster)
-    {
-        if (cluster.InRecovery && cluster.Facts.IsCurrent)
-        {
-            return ClusterState.Recovering;
-        }
-
-        return cluster.Facts.Database switch
-        {
-            TestdbStatus.Serving => ClusterState.Serving,
-            TestdbStatus.Refused => ClusterState.Down,
-            TestdbStatus.Silent => ClusterState.Silent,
-            _ => ClusterState.Unknown,
-        };
-    }
-
     private static DatabaseView DatabaseOf(ClusterSnapshot cluster, TestdbHealth health) =>
         new(cluster.Database, health.Status, health.Since, health.Latency?.TotalMilliseconds, health.Detail, cluster.Endpoints,
             health.ObservedAt)
@@ -92,7 +76,7 @@ internal sealed class ClusterViews(
         var isHome = cluster.Name == all[0].Name;
         var offeredFaults = FaultTypes.Offered(cluster, all, states.IsLab);
         return new(
-            cluster.Name, cluster.Kubectl, isHome, StateOf(diagnosis), cluster.Connected, cluster.ObservedAt, cluster.Error,
+            cluster.Name, cluster.Kubectl, isHome, cluster.Connected, cluster.ObservedAt, cluster.Error,
             cluster.Rec, cluster.RecTable, [.. cluster.Pods.Select(PodOf)], DatabaseOf(cluster, health),
             RouteOf(cluster.Name), FederatedOf(cluster, world), diagnosis)
         {

@@ -23,15 +23,12 @@ namespace DemoApp.Features.Live;
 /// <param name="Database">How the cluster's own database answers, whichever one its shop uses.</param>
 /// <param name="Federated">The endpoints behind its federated service. Null if it has no such service.</param>
 internal sealed record ClusterView(
-    string Name, string Kubectl, bool Home, ClusterState State, bool Connected, DateTimeOffset? ObservedAt, string? Error,
+    string Name, string Kubectl, bool Home, bool Connected, DateTimeOffset? ObservedAt, string? Error,
     RecSnapshot? Rec, TableSnapshot RecTable, ImmutableArray<PodView> Pods, DatabaseView Database, RouteView Route,
     ImmutableArray<EndpointView>? Federated, ClusterDiagnosis Diagnosis)
 {
     /// <summary>Read this to know whether the cluster is well. To know whether its shop works, read route.status.</summary>
     public Health Health { get; init; } = Projections.HealthOf(Diagnosis);
-
-    /// <summary>Which of the story's two states it shows now, if any.</summary>
-    public Lesson? Lesson { get; init; } = Projections.LessonOf(Diagnosis);
 
     /// <summary>False for a plain Redis without Kubernetes. It has no API server, no rec, no pods and no operations.</summary>
     public bool Kubernetes { get; init; } = true;
@@ -41,9 +38,6 @@ internal sealed record ClusterView(
 
     /// <summary>The resources that cannot be read although the API server answers. Their objects are the last ones seen.</summary>
     public ImmutableArray<StaleResource> Stale { get; init; } = [];
-
-    /// <summary>Whether the operator is done, and the database waits for a person. It is false while the cause is hidden.</summary>
-    public bool NeedsRepair { get; init; } = Diagnosis.Phase == ClusterPhase.AwaitingRepair;
 
     /// <summary>What to do next. It is empty while the cause is hidden.</summary>
     public NextStep Next { get; init; } = NextStep.None;
@@ -64,19 +58,13 @@ internal sealed record ClusterView(
     public ImmutableArray<FaultKindView> FaultKinds { get; init; } = [];
 
     /// <summary>Omits the faults, clusterRecovery and what follows from them. The rec's state still shows a recovery.</summary>
-    public ClusterView WithoutCause()
+    public ClusterView WithoutCause() => this with
     {
-        var symptoms = Diagnosis.WithoutCause();
-        return this with
-        {
-            Rec = Rec is null ? null : Rec with { ClusterRecovery = null },
-            Diagnosis = symptoms,
-            Lesson = Projections.LessonOf(symptoms),
-            NeedsRepair = false,
-            Next = NextStep.None,
-            Faults = [],
-        };
-    }
+        Rec = Rec is null ? null : Rec with { ClusterRecovery = null },
+        Diagnosis = Diagnosis.WithoutCause(),
+        Next = NextStep.None,
+        Faults = [],
+    };
 }
 
 /// <param name="Name">The pod's name.</param>

@@ -150,7 +150,7 @@ public sealed class OwnClustersTests(SharedLab shared) : IClassFixture<SharedLab
         home.GoOffline();
         var cluster = await Until.SeenAsync(
             "a broken tunnel", demo.ClusterAsync, view => (bool)view["database"]!["tunnelBroken"]! && !(bool)view["connected"]!);
-        Assert.False((bool)cluster["needsRepair"]!);
+        Assert.NotEqual("AwaitingRepair", $"{cluster["diagnosis"]!["phase"]}");
         Assert.Contains("port-forward", (await demo.PageAsync("/")).Body, StringComparison.Ordinal);
         await AssertFailsAsync("settings", "Context demo-clustera's API server is unreachable", kubeconfig);
         await demo.DoAsync("""{"kind":"route","cluster":"demo-clustera","service":"group"}""");

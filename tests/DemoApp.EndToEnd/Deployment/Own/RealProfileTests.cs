@@ -52,7 +52,7 @@ public sealed class RealProfileTests
         await using var lab = await DemoProgram.Host("0.05", Workshop with { LacksRedb = lacksRedb }).WhenHealthyAsync();
         (await lab.KubectlAsync("-n", "redis", "patch", "rec/demo-clustera", "--type=merge", "-p", """{"spec":{"clusterRecovery":true}}"""))
             .Succeeded();
-        await Until.SeenAsync("the end of the recovery", lab.ClusterAsync, cluster => (bool)cluster["needsRepair"]!);
+        await Until.SeenAsync("the end of the recovery", lab.ClusterAsync, cluster => cluster.AwaitsRepair());
 
         var report = await OwnSetup.CheckAsync(OwnSetup.Contexts(lab.Kubeconfig));
         await using var demo = OwnSetup.Start(OwnSetup.Contexts(lab.Kubeconfig));

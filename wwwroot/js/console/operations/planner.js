@@ -25,7 +25,8 @@ export function createPlanner(name, { request, onPlan, render }) {
   function observe(feed) {
     const state = JSON.stringify([
       feed.clusters.map((cluster) => [
-        cluster.name, cluster.state, cluster.rec?.state, cluster.rec?.nodes, cluster.connected, cluster.stale?.length, cluster.route?.service,
+        cluster.name, cluster.diagnosis.phase, cluster.database.status, cluster.rec?.state, cluster.rec?.nodes,
+        cluster.connected, cluster.stale?.length, cluster.route?.service,
         cluster.federated?.map(({ address, status }) => [address, status]), cluster.faults, cluster.faultKinds,
       ]),
       feed.operations.map(({ id, status }) => [id, status]), feed.stop]);

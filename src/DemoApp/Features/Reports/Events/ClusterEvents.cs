@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using DemoApp.Features.Live;
 using DemoApp.Features.Reports.Model;
 
 namespace DemoApp.Features.Reports.Events;

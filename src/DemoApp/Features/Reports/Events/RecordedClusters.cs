@@ -44,12 +44,7 @@ internal sealed class RecordedClusters
 
     public ImmutableArray<ClusterStart> Current => [.. recorded.Keys.Select(name => this[name])];
 
-    public ClusterStart this[string name] => recorded[name] with
-    {
-        Diagnosis = diagnoses[name],
-        Health = Projections.HealthOf(diagnoses[name]),
-        Lesson = Projections.LessonOf(diagnoses[name]),
-    };
+    public ClusterStart this[string name] => recorded[name] with { Diagnosis = diagnoses[name] };
 
     /// <returns>The clusters that were diagnosed again.</returns>
     public string[] Apply(TimelineEvent change)

@@ -14,13 +14,6 @@ internal sealed record ClusterStart(string Name, ImmutableSortedDictionary<Event
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RecordedFacts? Facts { get; init; }
 
-    /// <summary>Its health at that time.</summary>
-    public Health Health { get; init; }
-
-    /// <summary>Which of the story's two states it showed at that time, if any.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public Lesson? Lesson { get; init; }
-
     /// <summary>It is derived when a report is read, and never stored.</summary>
     [Derived, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ClusterDiagnosis? Diagnosis { get; init; }

@@ -1,7 +1,6 @@
 using System.Text.Json.Serialization;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Drill;
-using DemoApp.Features.Live;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Talk.Guidance;
 using DemoApp.Platform.Files;
@@ -90,14 +89,6 @@ internal sealed record TimelineEvent(
     /// <summary>The moments of an outage that this event is, as a replay marks them.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? Marks { get; init; }
-
-    /// <summary>The cluster's health from now on.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public Health? Health { get; init; }
-
-    /// <summary>The lesson that the cluster shows from now on. It is set along with health.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public Lesson? Lesson { get; init; }
 
     /// <summary>The diagnosis from now on of each cluster that the event affects, by the cluster's name.</summary>
     [Derived, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

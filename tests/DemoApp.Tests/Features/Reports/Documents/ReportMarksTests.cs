@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Model;
@@ -35,7 +36,7 @@ public sealed class ReportMarksTests
         Of(Seen(1, EventKind.Database, "Refused"), Seen(2, EventKind.Database, "Serving"), Seen(3, EventKind.Database, "Silent")));
 
     [Fact]
-    public void Events_CarryTheirMarksHealthAndLabel_AndADatabaseThatStartsIsNoOutage()
+    public void Events_CarryTheirMarksDiagnosisAndLabel_AndADatabaseThatStartsIsNoOutage()
     {
         var values = new Dictionary<EventKind, string> { [EventKind.Rec] = "Running", [EventKind.Database] = "Unknown" };
 
@@ -52,7 +53,8 @@ public sealed class ReportMarksTests
 
         Assert.Equal(
             ["Broken", "Healthy", "Degraded", "Broken break,500 testdb Down"],
-            events.Select(one => $"{one.Health} {string.Join(',', one.Marks ?? [])} {one.Label}".Trim()));
+            events.Select(change =>
+                $"{Projections.HealthOf(change.Diagnoses![Site])} {string.Join(',', change.Marks ?? [])} {change.Label}".Trim()));
     }
 
     [Fact]

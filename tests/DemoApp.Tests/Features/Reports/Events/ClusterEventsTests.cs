@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using DemoApp.Features.Live;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Model;
 using Xunit;

@@ -1,6 +1,6 @@
-namespace DemoApp.Features.Live;
+namespace DemoApp.Features.Reports.Model;
 
-/// <summary>A cluster in one word, for the light beside its name.</summary>
+/// <summary>What a line of the timeline means for a cluster, in one word.</summary>
 internal enum ClusterState
 {
     /// <summary>Too little was observed.</summary>
