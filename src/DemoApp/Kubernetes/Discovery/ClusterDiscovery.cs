@@ -7,7 +7,8 @@ using k8s.Exceptions;
 namespace DemoApp.Kubernetes.Discovery;
 
 /// <summary>
-/// Completes entries of the section <c>Clusters</c> with the rec and the database in their contexts. It overwrites no setting.
+/// Completes entries of the section <c>Clusters</c> with the rec and the database in their contexts. It overwrites no setting, and
+/// never chooses between two namespaces that could be meant.
 /// </summary>
 internal static partial class ClusterDiscovery
 {
@@ -17,29 +18,9 @@ internal static partial class ClusterDiscovery
     public static async Task<ImmutableArray<ClusterSettings>> CompleteAsync(
         ImmutableArray<ClusterSettings> entries, List<string> errors, CancellationToken ct)
     {
-        var listings = entries.Where(entry => entry.Discover == true)
-            .ToDictionary(entry => entry, entry => ListAsync(ClusterConfig.From(entry) with { Name = Describe(entry) }, ct));
-        foreach (var (entry, listing) in listings)
-        {
-            try
-            {
-                var (recs, databases) = await listing;
-                if (ChooseRec(entry, recs, errors) is { } withRec && ChooseDatabase(withRec, databases, errors) is { } complete)
-                {
-                    entries = entries.Replace(entry, complete);
-                }
-            }
-            catch (ApiAnswerException e)
-            {
-                errors.Add($"{e.Message.TrimEnd('.')}. DemoApp needs this to work: {ClusterConfig.From(entry).Kubectl} get rec");
-            }
-            catch (Exception e) when (e is KubeConfigException or HttpRequestException)
-            {
-                errors.Add($"{Describe(entry)} cannot be used: {e.Message}.");
-            }
-        }
-
-        return [.. ChooseNames(entries).Select(entry => entry with { ContextNamespace = ReadContextNamespace(entry) })];
+        var results = await Task.WhenAll(entries.Select(entry => CompleteAsync(entry, ct)));
+        errors.AddRange(results.SelectMany(result => result.Errors));
+        return ChooseNames([.. results.Select(result => result.Entry)]);
     }
 
     /// <returns>The entry with its rec, or null after an error.</returns>
@@ -133,14 +114,76 @@ internal static partial class ClusterDiscovery
         }
     }
 
-    private static async Task<(ImmutableArray<FoundRec>, ImmutableArray<FoundDatabase>)> ListAsync(
-        ClusterConfig config, CancellationToken ct)
+    private static async Task<(ClusterSettings Entry, List<string> Errors)> CompleteAsync(ClusterSettings entry, CancellationToken ct)
     {
-        using var api = new ClusterApi(config, TimeProvider.System);
+        List<string> errors = [];
+        entry = entry with { ContextNamespace = ReadContextNamespace(entry) };
+        try
+        {
+            if (await FindRivalRecAsync(entry, ct) is { } rival)
+            {
+                errors.Add($"{Describe(entry)} uses namespace {rival.Namespace}, which has the RedisEnterpriseCluster {rival.Name}, "
+                    + $"but DemoApp's default is {entry.NamespaceOrDefault}. {DescribeNamespaceChoice(entry)}");
+            }
+            else if (entry.Discover == true)
+            {
+                entry = await DiscoverAsync(entry, errors, ct) ?? entry;
+            }
+        }
+        catch (ApiAnswerException e)
+        {
+            errors.Add($"{e.Message.TrimEnd('.')}. DemoApp needs this to work: {ClusterConfig.From(entry).Kubectl} get rec");
+        }
+        catch (Exception e) when (e is KubeConfigException or HttpRequestException)
+        {
+            errors.Add($"{Describe(entry)} cannot be used: {e.Message}.");
+        }
+
+        return (entry, errors);
+    }
+
+    /// <summary>Finds a rec that kubectl shows in the context's namespace while DemoApp, without being told to, would use another.</summary>
+    private static async Task<FoundRec?> FindRivalRecAsync(ClusterSettings entry, CancellationToken ct)
+    {
+        if (entry is not { Kubernetes: true, Namespace: null, ContextNamespace: { } space and not ClusterSettings.DefaultNamespace })
+        {
+            return null;
+        }
+
+        try
+        {
+            var recs = await ListAsync(entry with { Namespace = space }, resources => resources.ListRecsAsync(ct), ct);
+            return recs.FirstOrDefault(rec => rec.Namespace == space);
+        }
+        catch (ApiAnswerException e) when (e.Forbidden)
+        {
+            return null;
+        }
+        catch (ApiAnswerException e) when (entry.Discover != true)
+        {
+            // Such an entry can start without its API server, once it is clear which namespace is meant.
+            throw new KubeConfigException($"{e.Message}. {DescribeNamespaceChoice(entry).TrimEnd('.')}", e);
+        }
+    }
+
+    private static string DescribeNamespaceChoice(ClusterSettings entry) =>
+        $"Choose with --{entry.Section}:Namespace={entry.ContextNamespace} or --{entry.Section}:Namespace={entry.NamespaceOrDefault}. "
+        + "With --context, --namespace sets it for all clusters.";
+
+    /// <returns>The entry with its rec and its database, or null after an error.</returns>
+    private static async Task<ClusterSettings?> DiscoverAsync(ClusterSettings entry, List<string> errors, CancellationToken ct)
+    {
+        var (recs, databases) =
+            await ListAsync(entry, async resources => (await resources.ListRecsAsync(ct), await resources.ListDatabasesAsync(ct)), ct);
+        return ChooseRec(entry, recs, errors) is { } withRec ? ChooseDatabase(withRec, databases, errors) : null;
+    }
+
+    private static async Task<T> ListAsync<T>(ClusterSettings entry, Func<RedisResources, Task<T>> list, CancellationToken ct)
+    {
+        using var api = new ClusterApi(ClusterConfig.From(entry) with { Name = Describe(entry) }, TimeProvider.System);
         // A sign-in may take longer than a call's timeout.
         await api.Client.Current.WaitForTokenAsync(ct);
-        var resources = new RedisResources(api.Calls);
-        return (await resources.ListRecsAsync(ct), await resources.ListDatabasesAsync(ct));
+        return await list(new(api.Calls));
     }
 
     /// <summary>Keeps the end, because the contexts of EKS and GKE end with the cluster's name.</summary>
