@@ -5,6 +5,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using DemoApp.Kubernetes.Kubeconfigs;
+using DemoApp.Platform;
 using k8s;
 using k8s.Authentication;
 using k8s.Exceptions;
@@ -14,6 +15,9 @@ namespace DemoApp.Kubernetes;
 /// <summary>The connection to one API server, as a kubeconfig describes it.</summary>
 internal sealed class ApiConnection : IDisposable
 {
+    /// <summary>Names the requests that KubernetesClient does not make, for audit logs and for gateways that demand the header.</summary>
+    public static readonly string UserAgent = $"{VersionInfo.Own.Name}/{VersionInfo.Own.Version}";
+
     private readonly ClusterAddress address;
     private readonly SslStreamCertificateContext? clientCertificate;
     private readonly Func<DelegatingHandler>? createHandler;
@@ -28,6 +32,7 @@ internal sealed class ApiConnection : IDisposable
         (ServerName, Credentials) = (read.TlsServerName, CredentialsOf(read));
         clientCertificate = LoadClientCertificate(read);
         Http = new(new ConnectionErrorHandler { InnerHandler = Connections() }) { Timeout = Timeout.InfiniteTimeSpan };
+        Http.DefaultRequestHeaders.UserAgent.ParseAdd(UserAgent);
         Client = MakeClient();
     }
 

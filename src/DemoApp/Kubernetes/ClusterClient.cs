@@ -6,8 +6,7 @@ using k8s.Exceptions;
 namespace DemoApp.Kubernetes;
 
 /// <summary>
-/// The connection to one API server. Tokens come anew from where they are kept; where the address, an authority, a client's certificate or a
-/// token in the kubeconfig itself has been exchanged, there is a new connection.
+/// The connection to one API server. It is replaced when the kubeconfig's address, trust or credentials have changed.
 /// </summary>
 internal sealed class ClusterClient : IDisposable
 {
@@ -75,7 +74,8 @@ internal sealed class ClusterClient : IDisposable
         [
             read.Host, read.TlsServerName, address.Proxy?.OriginalString, read.AccessToken, read.Username, read.Password,
             read.ClientCertificateData, read.ClientCertificateKeyData,
-            TextOf(read.ClientCertificateFilePath), TextOf(read.ClientKeyFilePath),
+            TextOf(read.ClientCertificateFilePath), TextOf(read.ClientKeyFilePath), $"{read.SkipTlsVerify}",
+            .. address.TokenSource,
             .. read.SslCaCerts?.Select(one => one.Thumbprint) ?? [],
         ];
         return Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', parts))));

@@ -19,6 +19,7 @@ internal sealed class ClusterSocket(HttpMessageHandler connections, string? serv
         {
             Options.SetRequestHeader("Host", serverName);
         }
+        Options.SetRequestHeader("User-Agent", ApiConnection.UserAgent);
         using var invoker = new HttpMessageInvoker(new RefusalHandler(connections));
         await WebSocket.ConnectAsync(uri, invoker, cancellationToken);
         return WebSocket;
@@ -37,7 +38,7 @@ internal sealed class ClusterSocket(HttpMessageHandler connections, string? serv
 
             using (response)
             {
-                var reason = ApiReader.MessageOf(await response.Content.ReadAsStringAsync(cancellationToken));
+                var reason = ApiErrorText.From(response.StatusCode, await response.Content.ReadAsStringAsync(cancellationToken));
                 throw new ApiAnswerException(reason.Length > 0 ? reason : $"status {(int)response.StatusCode}")
                 {
                     StatusCode = response.StatusCode,

@@ -20,12 +20,12 @@ internal static class PodExec
     public static async Task RunAsync(ApiCalls calls, string pod, IEnumerable<string> command, Action<string> onLine, CancellationToken ct)
     {
         var config = calls.Config;
-        var lastLine = "";
+        var output = new RladminOutput();
         try
         {
             using var socket = await OpenAsync(calls, pod, command, ct);
             var status = await ReadAsync(socket, OnLine, ct);
-            if (FindFailure($"{string.Join(' ', command)} in {pod}", status, lastLine) is { } failure)
+            if (FindFailure($"{string.Join(' ', command)} in {pod}", status, output.Summary) is { } failure)
             {
                 throw new ApiAnswerException(failure);
             }
@@ -39,21 +39,21 @@ internal static class PodExec
         {
             throw new ApiAnswerException($"the exec in {config.Name}/{pod} failed: {e.GetBaseException().Message}", e)
             {
-                IsReplyLost = true,
+                IsReplyLost = RequestOutcome.IsUnknownAfter(e),
             };
         }
 
         void OnLine(string line)
         {
-            lastLine = line;
+            output.Add(line);
             onLine(line);
         }
     }
 
-    /// <summary>A command explains its failure in its last line. If it could not start, only the status has the reason.</summary>
+    /// <summary>A command explains its failure in its output. If it could not start, only the status has the reason.</summary>
     /// <param name="json">What <see cref="ReadAsync"/> has returned.</param>
     /// <returns>Null if the command has succeeded.</returns>
-    internal static string? FindFailure(string command, string json, string lastLine)
+    internal static string? FindFailure(string command, string json, string output)
     {
         var status = json.Length == 0 ? null : KubernetesJson.Deserialize<V1Status>(json);
         if (status?.Status == "Success")
@@ -61,9 +61,9 @@ internal static class PodExec
             return null;
         }
         var mayHaveStarted = status is null or { Reason: "NonZeroExitCode" };
-        if (mayHaveStarted && lastLine.Length > 0)
+        if (mayHaveStarted && output.Length > 0)
         {
-            return lastLine;
+            return output;
         }
         if (status?.Message is not { Length: > 0 } reason)
         {

@@ -35,7 +35,11 @@ internal sealed class RetryAfterHandler(TimeProvider time) : DelegatingHandler
                 return response;
             }
             response.Dispose();
-            await Task.Delay(wait, time, cancellationToken);
+            await Task.Delay(wait, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (cancellationToken.IsCancellationRequested)
+            {
+                throw new UnprocessedRequestException($"its API server is busy ({(int)response.StatusCode})", cancellationToken);
+            }
         }
     }
 }

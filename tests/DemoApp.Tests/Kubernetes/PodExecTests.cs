@@ -37,8 +37,8 @@ public sealed class PodExecTests
     [InlineData("""{"status":"Failure","reason":"NonZeroExitCode","message":"exit code 1"}""", "", "rladmin failed: exit code 1")]
     [InlineData("""{"status":"Failure","reason":"InternalError","message":"task ended"}""", "50%", "rladmin failed: task ended")]
     [InlineData("", "", "rladmin failed")]
-    public void Failure_IsTheLastLineOfACommandThatRan_AndOtherwiseTheStatus(string status, string lastLine, string? failure) =>
-        Assert.Equal(failure, PodExec.FindFailure("rladmin", status, lastLine));
+    public void Failure_IsTheOutputOfACommandThatRan_AndOtherwiseTheStatus(string status, string output, string? failure) =>
+        Assert.Equal(failure, PodExec.FindFailure("rladmin", status, output));
 
     [Fact]
     public void Command_ThatCannotStart_KeepsTheCauseAtTheEndOfALongStatus()

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Net;
 using DemoApp.Platform;
 using k8s.Models;
 
@@ -87,7 +88,7 @@ internal sealed class FederationDiscovery(ClusterApi api, TimeProvider time)
                 continue;
             }
 
-            var list = await api.Reader.DiscoverAsync<V1APIResourceList>($"apis/{marker.Group}/{version}", deadline.Token);
+            var list = await ListResourcesAsync($"apis/{marker.Group}/{version}", deadline.Token);
             if (list?.Resources?.Any(resource => resource.Name == marker.Resource) == true)
             {
                 found.Add(new(marker.Product, marker.Group, version));
@@ -95,5 +96,18 @@ internal sealed class FederationDiscovery(ClusterApi api, TimeProvider time)
         }
 
         return [.. found.DistinctBy(federation => federation.Product)];
+    }
+
+    /// <returns>Null if the group is an aggregated API whose own server is down. As in kubectl, the other groups still count.</returns>
+    private async Task<V1APIResourceList?> ListResourcesAsync(string path, CancellationToken ct)
+    {
+        try
+        {
+            return await api.Reader.DiscoverAsync<V1APIResourceList>(path, ct);
+        }
+        catch (ApiAnswerException e) when (e is { StatusCode: HttpStatusCode.ServiceUnavailable, RetryAfter: null })
+        {
+            return null;
+        }
     }
 }

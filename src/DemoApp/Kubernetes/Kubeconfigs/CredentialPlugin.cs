@@ -42,7 +42,15 @@ internal sealed class CredentialPlugin(
             }
             token = cached is { } valid && now < valid.Expiry ? Task.FromResult(valid.Token) : run;
         }
-        return new("Bearer", await token.WaitAsync(cancellationToken));
+
+        try
+        {
+            return new("Bearer", await token.WaitAsync(cancellationToken));
+        }
+        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
+        {
+            throw new UnprocessedRequestException("the credential plugin has returned no token yet", cancellationToken);
+        }
     }
 
     /// <summary>Discards the token after the server has rejected it, whatever its expiry.</summary>

@@ -10,8 +10,8 @@ namespace DemoApp.Kubernetes.Kubeconfigs;
 
 /// <summary>
 /// Reads one context of a kubeconfig as kubectl does. KubernetesClient's reader is not used, because it first loads every model class,
-/// which takes a third of a second and ten megabytes. It also merges no files, knows neither <c>tokenFile</c> nor <c>proxy-url</c>, and
-/// would end the program if a credential plugin failed once.
+/// which takes a third of a second and ten megabytes. It also cannot choose a context in merged files, ignores <c>proxy-url</c>, rejects
+/// <c>tokenFile</c>, and would end the program if a credential plugin failed once.
 /// </summary>
 internal static class KubeconfigFile
 {
@@ -81,11 +81,12 @@ internal static class KubeconfigFile
             ClientKeyFilePath = user.KeyFile,
         };
         configuration.TokenProvider = CreateTokenProvider(cluster, user);
-        configuration.AccessToken = configuration.TokenProvider is null ? user.Token : null;
+        configuration.AccessToken = configuration.TokenProvider is null ? GetFixedToken(user) : null;
         return new(configuration)
         {
             Proxy = string.IsNullOrEmpty(cluster.ProxyUrl) ? null : new(cluster.ProxyUrl),
             Namespace = string.IsNullOrEmpty(context.Namespace) ? null : context.Namespace,
+            TokenSource = [user.TokenFile, .. user.Plugin?.CommandLine ?? []],
         };
     }
 
@@ -133,6 +134,10 @@ internal static class KubeconfigFile
             throw new KubeConfigException(
                 $"user {name}: auth-provider '{user.Provider}' is not supported. Use a credential plugin (exec) instead");
         }
+        if (user.Provider == OpenId && string.IsNullOrEmpty(GetFixedToken(user)))
+        {
+            throw new KubeConfigException($"user {name}: auth-provider '{OpenId}' has no id-token. Run kubectl once to get one");
+        }
         if (user.Plugin is { IsInteractive: true })
         {
             throw new KubeConfigException($"user {name}: interactiveMode Always is not supported, because there is no terminal");
@@ -150,19 +155,14 @@ internal static class KubeconfigFile
         {
             return new CredentialPlugin(plugin, user.Folder, plugin.Execution.ProvideClusterInfo ? cluster : null);
         }
-        if (user.TokenFile is { } file)
-        {
-            return new TokenFile(file);
-        }
-        if (user.Provider == OpenId)
-        {
-            return new OidcTokenProvider(
-                Setting("client-id"), Setting("client-secret"), Setting("idp-issuer-url"), Setting("id-token"), Setting("refresh-token"));
-        }
-        return null;
-
-        string? Setting(string name) => user.ProviderConfig.GetValueOrDefault(name);
+        return user.TokenFile is { } file ? new TokenFile(file) : null;
     }
+
+    /// <summary>
+    /// Only kubectl renews an id-token, because it stores the new refresh token in the kubeconfig, and the issuer may revoke the old one.
+    /// </summary>
+    private static string? GetFixedToken(KubeconfigUser user) =>
+        user.Provider == OpenId ? user.ProviderConfig.GetValueOrDefault("id-token") : user.Token;
 
     /// <returns>Null if the cluster names no certificate authority, so that those of the machine are trusted.</returns>
     private static X509Certificate2Collection? ReadAuthorities(KubeconfigCluster cluster)
@@ -200,4 +200,7 @@ internal sealed record ClusterAddress(KubernetesClientConfiguration Read)
 
     /// <summary>The namespace that the context names, or null.</summary>
     public string? Namespace { get; init; }
+
+    /// <summary>The settings of the token file or the credential plugin, by which a change of either is noticed.</summary>
+    public IReadOnlyList<string?> TokenSource { get; init; } = [];
 }

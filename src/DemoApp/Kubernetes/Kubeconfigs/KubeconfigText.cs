@@ -157,4 +157,12 @@ internal sealed record KubeconfigUser
 }
 
 /// <param name="IsInteractive">Whether the plugin needs a person at a terminal.</param>
-internal sealed record KubeconfigPlugin(ExternalExecution Execution, bool IsInteractive, string? InstallHint);
+internal sealed record KubeconfigPlugin(ExternalExecution Execution, bool IsInteractive, string? InstallHint)
+{
+    /// <summary>All that the plugin is started with.</summary>
+    public IEnumerable<string?> CommandLine =>
+    [
+        Execution.ApiVersion, $"{Execution.ProvideClusterInfo}", Execution.Command, .. Execution.Arguments ?? [],
+        .. (Execution.EnvironmentVariables ?? []).SelectMany(variable => variable.Values),
+    ];
+}

@@ -172,5 +172,6 @@ internal sealed class PluginProcess(KubeconfigPlugin source, string folder, Kube
         }
     }
 
-    private HttpRequestException Failed(string how) => new($"the credential plugin {plugin.Command} {how}");
+    private HttpRequestException Failed(string how) =>
+        new(HttpRequestError.UserAuthenticationError, $"the credential plugin {plugin.Command} {how}");
 }

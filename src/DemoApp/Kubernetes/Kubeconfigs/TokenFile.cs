@@ -15,7 +15,7 @@ internal sealed class TokenFile(string path) : ITokenProvider
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            throw new HttpRequestException($"the token file cannot be read: {e.Message}", e);
+            throw new HttpRequestException(HttpRequestError.UserAuthenticationError, $"the token file cannot be read: {e.Message}", e);
         }
     }
 }

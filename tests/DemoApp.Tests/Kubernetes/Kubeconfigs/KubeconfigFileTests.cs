@@ -170,11 +170,11 @@ public sealed class KubeconfigFileTests : IDisposable
         Assert.Throws<KubeConfigException>(() => Read($"server: https://one.example, certificate-authority-data: {data}", ""));
 
     [Fact]
-    public void AuthProvider_Oidc_RenewsItsToken()
+    public void AuthProvider_OidcWithoutAToken_IsRefusedWithAdvice()
     {
-        var user = "auth-provider: {name: oidc, config: {client-id: a, idp-issuer-url: 'https://issuer.example', refresh-token: r}}";
+        var error = Assert.Throws<KubeConfigException>(() => Read("server: https://one.example", "auth-provider: {name: oidc}"));
 
-        Assert.IsType<k8s.Authentication.OidcTokenProvider>(Read("server: https://one.example", user).Read.TokenProvider);
+        Assert.EndsWith("auth-provider 'oidc' has no id-token. Run kubectl once to get one", error.Message, StringComparison.Ordinal);
     }
 
     public void Dispose() => folder.Delete(recursive: true);
