@@ -1,4 +1,3 @@
-using System.Globalization;
 using DemoApp.Redis;
 using DemoApp.Redis.Connections;
 using StackExchange.Redis;
@@ -10,14 +9,10 @@ internal sealed class ShopCleanup(TestdbSites sites, TestdbOptions options, Time
 {
     private const int BatchSize = 500;
 
-    /// <summary>Above this share of its memory limit, the database would be full again within moments.</summary>
-    private const double NearlyFull = 0.9;
-
     /// <summary>Deletes the attendees' data in the site's local database, if that rejects writes.</summary>
-    /// <param name="mayDeleteOtherKeys">Whether all other keys are deleted too if the database is still nearly full.</param>
     /// <returns>The number of deleted keys.</returns>
     /// <exception cref="InvalidOperationException">The database cannot be reached.</exception>
-    public async Task<long> FreeMemoryAsync(string site, bool mayDeleteOtherKeys, CancellationToken ct)
+    public async Task<long> FreeMemoryAsync(string site, CancellationToken ct)
     {
         await using var connection = new TestdbConnection(sites.Find(site)!.Config.Access, 1, options, time, logger);
         if (await connection.ReplaceAsync(ct) is { } obstacle)
@@ -37,10 +32,6 @@ internal sealed class ShopCleanup(TestdbSites sites, TestdbOptions options, Time
             {
                 deleted += await DeleteAsync(server, database, pattern, ct);
             }
-            if (mayDeleteOtherKeys && await IsNearlyFullAsync(server))
-            {
-                deleted += await DeleteAsync(server, database, "*", ct);
-            }
         }
         return deleted;
     }
@@ -54,15 +45,5 @@ internal sealed class ShopCleanup(TestdbSites sites, TestdbOptions options, Time
             deleted += (await Task.WhenAll(keys.Select(key => database.KeyDeleteAsync(key)))).Count(existed => existed);
         }
         return deleted;
-    }
-
-    private static async Task<bool> IsNearlyFullAsync(IServer server)
-    {
-        var memory = (await server.InfoAsync("memory")).SelectMany(section => section).ToArray();
-        return Bytes("used_memory") > Bytes("maxmemory") * NearlyFull;
-
-        long? Bytes(string field) =>
-            long.TryParse(memory.FirstOrDefault(line => line.Key == field).Value, CultureInfo.InvariantCulture, out var bytes)
-                ? bytes : null;
     }
 }

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Redis;
 using DemoApp.Tests.Running;
 using Microsoft.Extensions.DependencyInjection;
@@ -22,24 +23,44 @@ public sealed class FullDatabaseTests : IAsyncLifetime
     public ValueTask DisposeAsync() => program.DisposeAsync();
 
     [Fact]
-    public async Task Reset_OfAFullDatabase_DeletesTheShopsKeysAndOthersOnlyIfItMust()
+    public async Task Reset_OfAFullDatabase_DeletesOnlyTheShopsKeys_AndNamesTheWayOut()
     {
         await using var redis = await ConnectionMultiplexer.ConnectAsync(
             program.Services.GetRequiredService<TestdbSites>().Home.Config.Testdb);
         var database = redis.GetDatabase();
         await database.StringSetAsync("myapp:setting", "1");
+        using var client = program.Client(presenter: true);
 
-        await FillAndResetAsync(database, "shop:cart:");
+        await FillWithCartsAsync(client, database);
+        await WaitForSuccessAsync(client, await ResetAsync(client));
         Assert.True(await database.KeyExistsAsync("myapp:setting"));
 
-        await FillAndResetAsync(database, "myapp:");
-        Assert.False(await database.KeyExistsAsync("myapp:0"));
+        // A value of this size leaves the database beyond a limit of 1 MB, whatever else is deleted.
+        await SetMemoryAsync("4MB");
+        await Until.TrueAsync("room for the value", () => TrySetAsync(database, "myapp:large", new string('x', 2 << 20)));
+        await SetMemoryAsync("1MB");
+        await Until.SeenAsync("a failing shop", () => StatusAsync(client, "/"), status => status == HttpStatusCode.InternalServerError);
+        await Until.SeenAsync(
+            "the warning", () => PostResetAsync(client, "?validateOnly=true"),
+            plan => $"{plan}".Contains("is out of memory", StringComparison.Ordinal));
+        var reset = await ResetAsync(client);
+        await Until.SeenAsync(
+            "the way out", () => client.GetStringAsync(reset, Ct),
+            view => view.Contains("A reset deletes only the shop", StringComparison.Ordinal));
+
+        Assert.True(await database.KeyDeleteAsync("myapp:large"));
+        await WaitForSuccessAsync(client, reset);
     }
 
-    private async Task FillAndResetAsync(IDatabase database, string prefix)
+    private static async Task<bool> TrySetAsync(IDatabase database, string key, string value) =>
+        await Record.ExceptionAsync(() => database.StringSetAsync(key, value)) is null;
+
+    private Task SetMemoryAsync(string size) => Task.WhenAll(((string[])["demo-clustera", "demo-clusterb"]).Select(
+        cluster => program.Services.GetRequiredService<ObservedStates>().Commands(cluster).Drill.SetMemoryAsync(size, Ct)));
+
+    private static async Task FillWithCartsAsync(HttpClient client, IDatabase database)
     {
         // The database may get below its limit again by itself, so it is topped up until the shop has noticed.
-        using var client = program.Client(presenter: true);
         var keys = 0;
         await Until.SeenAsync(
             "a failing shop and the warning",
@@ -49,18 +70,22 @@ public sealed class FullDatabaseTests : IAsyncLifetime
                 {
                     for (; keys < 1000; keys++)
                     {
-                        await database.StringSetAsync($"{prefix}{keys}", new string('x', 10_000));
+                        await database.StringSetAsync($"shop:cart:{keys}", new string('x', 10_000));
                     }
                 });
                 return (Status: await StatusAsync(client, "/"), Plan: $"{await PostResetAsync(client, "?validateOnly=true")}");
             },
             seen => seen.Status == HttpStatusCode.InternalServerError && seen.Plan.Contains("is out of memory", StringComparison.Ordinal));
+    }
 
-        var path = $"/api/v1/operations/{(await PostResetAsync(client, ""))["id"]}";
+    private static async Task<string> ResetAsync(HttpClient client) => $"/api/v1/operations/{(await PostResetAsync(client, ""))["id"]}";
+
+    private static async Task WaitForSuccessAsync(HttpClient client, string path)
+    {
         var ended = await Until.SeenAsync(
             "the end", () => client.GetFromJsonAsync<JsonNode>(path, Ct), view => $"{view!["status"]}" != "running");
 
-        Assert.True($"{ended!["result"]}".StartsWith("Reset in", StringComparison.Ordinal), ended.ToJsonString());
+        Assert.True($"{ended!["status"]}" == "succeeded", ended.ToJsonString());
         foreach (var shop in (string[])["/", "/sites/demo-clusterb"])
         {
             await Until.SeenAsync($"the shop at {shop}", () => StatusAsync(client, shop), status => status == HttpStatusCode.OK);

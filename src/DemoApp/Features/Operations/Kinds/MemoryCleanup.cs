@@ -3,7 +3,7 @@ using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Operations.Kinds;
 
-/// <summary>The step with which a reset frees a full database. Outside the lab it deletes only the shop's own keys.</summary>
+/// <summary>The step with which a reset frees a full database. It deletes only the shop's own keys.</summary>
 internal static class MemoryCleanup
 {
     public static OperationStep Step(ClusterSnapshot cluster, ObservedState world) =>
@@ -18,7 +18,7 @@ internal static class MemoryCleanup
                 long deleted = 0;
                 if (context.World.IsOutOfMemory(cluster.Name))
                 {
-                    deleted = await context.Get<FreeMemory>()(cluster.Name, mayDeleteOtherKeys: context.World.IsLab, ct);
+                    deleted = await context.Get<FreeMemory>()(cluster.Name, ct);
                 }
 
                 return deleted > 0 ? StepProgress.Done($"{deleted} keys deleted") : StepProgress.Skipped("nothing deleted");
@@ -29,8 +29,8 @@ internal static class MemoryCleanup
     {
         if (world.Clusters.Where(cluster => world.IsOutOfMemory(cluster.Name)).ToArray() is { Length: > 0 } full)
         {
-            yield return PlanLine.Warning($"{Wording.Database(full, world)} is out of memory. Reset deletes all carts and orders"
-                + (world.IsLab ? ", and every other key if that is not enough." : ", but no keys of other applications."));
+            yield return PlanLine.Warning($"{Wording.Database(full, world)} is out of memory. Reset deletes all carts and orders, "
+                + "but no keys of other applications.");
         }
     }
 }

@@ -11,6 +11,13 @@ internal static class Obstacles
 
     public static string? Database(ClusterSnapshot cluster, ObservedState world)
     {
+        if (world.IsOutOfMemory(cluster.Name))
+        {
+            var raise = world.IsLab ? $"raise spec.memorySize: {cluster.Line("edit", "redb", cluster.Database)}" : "raise its memory limit";
+            return $"waiting for {Wording.Database(cluster)}, which is still out of memory. A reset deletes only the shop's keys. "
+                + $"Delete keys of other applications, or {raise}";
+        }
+
         var problem = AddressGuard.BrokenTunnel(cluster, world) ?? AddressGuard.NeverAnswered(cluster, world);
         // Attendees can read an operation, so only the plan and the check name the address.
         return PendingDatabase(cluster) ?? (problem is null ? null : $"waiting for {cluster.Database}, which DemoApp may be unable to "
