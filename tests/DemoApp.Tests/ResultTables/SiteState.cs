@@ -62,6 +62,8 @@ internal sealed record SiteState(ClusterSnapshot Cluster, TestdbHealth Health, S
         "not-replicating" => With(Database with { IsReplicating = false, IsReplicationDown = true }),
         "no-redb" => With(Cluster with { Databases = [] }),
         "hosts" => With(Cluster with { Databases = Cluster.Databases.Add(new(value, true, false) { HasReplica = true }) }),
+        "hosts-replicated-cache" =>
+            With(Cluster with { Databases = Cluster.Databases.Add(new("cache", false, true) { IsReplicationDown = value == "down" }) }),
         "hosts-cache" => With(Cluster with { Databases = Cluster.Databases.Add(new(value, false, false) { HasReplica = false }) }),
 
         // The rec

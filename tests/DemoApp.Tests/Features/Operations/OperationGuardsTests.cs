@@ -30,9 +30,9 @@ public sealed class OperationGuardsTests(RunningApplication program) : IClassFix
     [Fact]
     public void LastClusterThatServes_NeedsItsName_AlthoughNoneIsHealthy()
     {
-        var refusal = BreakGuard.UnconfirmedLast(["a"], confirm: null, Worlds.Of(Worlds.Cluster("a", state: "Error")));
+        var risk = BreakRisks.LastCluster(["a"], Worlds.Of(Worlds.Cluster("a", state: "Error")));
 
-        Assert.Equal("a", refusal?.Confirm);
+        Assert.Equal("a", risk?.Cluster);
     }
 
     [Fact]

@@ -71,12 +71,8 @@ internal static class QuorumLosses
         null => $"No resource says whether {cluster.Database} has a replica. Without one, attendees may see errors until it has restarted.",
     };
 
-    private static IEnumerable<PlanLine> UnreplicatedWarning(ClusterSnapshot cluster)
-    {
-        var exposed = cluster.Databases.Where(database => database is { HasReplica: false, IsPersistent: false, IsActiveActive: false });
-        return exposed.Select(database =>
-            PlanLine.Warning($"{database.Name} has neither a replica nor persistence, and may lose all its data."));
-    }
+    private static IEnumerable<PlanLine> UnreplicatedWarning(ClusterSnapshot cluster) => DataSource.LostWithTheirPod(cluster)
+        .Select(database => PlanLine.Warning($"{database.Name} has neither a replica nor persistence, and may lose all its data."));
 
     private static int Left(Quorum quorum, IReadOnlyDictionary<string, string> killed) =>
         quorum.Pods.Count(pod => pod.IsReady && !killed.ContainsKey(pod.Name));
