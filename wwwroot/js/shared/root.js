@@ -24,7 +24,7 @@ export const requestReload = (reason) => dispatchEvent(new CustomEvent("reloadre
 
 /**
  * An upgraded server no longer has the files that this page would load later.
- * @param {string | undefined} version The server's. Earlier releases name none.
+ * @param {string | undefined} version The server's, if it is known.
  * @returns {boolean} Whether the page will reload.
  */
 export function reloadIfUpgraded(version) {

@@ -32,7 +32,7 @@ internal static class DataProtectionServices
         {
             return shared;
         }
-        // The cookies of earlier releases open only with a key that includes the configured passcode.
+        // The key includes the configured passcode, so that a new passcode invalidates every cookie.
         var passcode = services.GetRequiredService<IConfiguration>()["Presenter:Passcode"]?.Trim();
         return $"{services.GetRequiredService<SessionFile>().Secret} {passcode}";
     }

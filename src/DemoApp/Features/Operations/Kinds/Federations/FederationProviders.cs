@@ -13,7 +13,7 @@ internal static class FederationProviders
     private static readonly ImmutableArray<IFederationProvider> All =
         [new CalicoProvider(), new ServiceExportProvider(), new LinkerdProvider(), new CiliumProvider()];
 
-    /// <summary>Calico is the fallback, because earlier releases assumed it for every cluster.</summary>
+    /// <summary>Calico is the workshop's product, and that of a stored operation which names none.</summary>
     private static IFederationProvider Default => All[0];
 
     /// <returns>Null if the clusters have no product in common.</returns>
