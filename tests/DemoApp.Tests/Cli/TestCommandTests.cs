@@ -12,7 +12,7 @@ public sealed class TestCommandTests
         Assert.Equal(["node", "app.js", "--help", "--url", "--", "A=b"], test.Command);
         Assert.Equal(["outage", "node-failure", "dead-connections"], test.Scenarios.Select(scenario => scenario.Name));
         Assert.Equal((0, 2, 5), (test.Requests.Urls.Count, test.MaxWait.TotalSeconds, test.BackWithin.TotalSeconds));
-        Assert.True(test.IsMaxWaitGiven);
+        Assert.False(test.IsMaxWaitGiven);
     }
 
     [Fact]
