@@ -28,6 +28,7 @@ internal static class AuthServices
         services.AddSingleton<KnownBrowsers>();
         services.AddSingleton<PresenterSessions>();
         services.AddSingleton<ClusterTokens>();
+        services.AddSingleton<ContextMask>();
         services.AddHostedService<SignOuts>();
         var authentication = services.AddAuthentication("Presenter")
             .AddPolicyScheme("Presenter", null, o => o.ForwardDefaultSelector = http => http.Request.HasToken() ? Bearer : Cookie)

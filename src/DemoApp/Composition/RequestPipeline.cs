@@ -1,3 +1,4 @@
+using DemoApp.Auth;
 using DemoApp.Composition.Telemetry;
 using DemoApp.Features.Mcp;
 using DemoApp.Features.Operations.Api;
@@ -35,6 +36,7 @@ internal static class RequestPipeline
         // OpenID Connect reads a form here, which RequestBodyMiddleware has validated.
         app.UseAuthentication();
         app.UseAuthorization();
+        app.UseMiddleware<ContextMaskMiddleware>();
         app.UseMiddleware<ApiValidationMiddleware>();
         app.UseMiddleware<StartupGateMiddleware>();
         app.UseOpenApiDocument();

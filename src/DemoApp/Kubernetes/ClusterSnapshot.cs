@@ -232,6 +232,9 @@ internal sealed record PodSnapshot(string Name, string Ready, string Status, str
 
     public bool IsNode { get; init; }
 
+    /// <summary>Whether it belongs neither to Redis Enterprise nor to DemoApp, and only shares their namespace.</summary>
+    public bool IsOfOtherWorkload { get; init; }
+
     /// <summary>The version of its StatefulSet's template.</summary>
     public string? Revision { get; init; }
 

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using DemoApp.Platform.Targets;
 
 namespace DemoApp.Kubernetes;
@@ -6,7 +7,7 @@ namespace DemoApp.Kubernetes;
 /// Writes the kubectl lines that users copy into Bash, zsh or PowerShell. No argument may contain a double quote, because Windows
 /// PowerShell 5.1 removes it. So a patch is YAML, and a manifest goes through a pipe.
 /// </summary>
-internal static class KubectlLines
+internal static partial class KubectlLines
 {
     public static string Line(this ClusterSnapshot cluster, params IEnumerable<string> words) =>
         $"{cluster.Kubectl} {ShellCommand.Of(words)}";
@@ -23,4 +24,19 @@ internal static class KubectlLines
     /// <param name="json">The echo of zsh keeps an escaped quote, but changes other escapes, such as a line break's.</param>
     public static string ApplyLine(this ClusterSnapshot cluster, string json) =>
         $"{ShellCommand.Of("echo", json.Replace(@"\u0022", @"\""", StringComparison.Ordinal))} | {cluster.Line("apply", "-f", "-")}";
+
+    /// <summary>
+    /// Replaces the context of each kubectl line in a text, which may also be JSON or HTML. A line with the placeholder fails, whereas one
+    /// without a context would act on the reader's current cluster.
+    /// </summary>
+    /// <param name="clusterNames">A context that is called as one of the clusters is public anyway, and stays.</param>
+    public static string MaskContexts(string text, IReadOnlyCollection<string> clusterNames) =>
+        Context().Replace(text, context => clusterNames.Contains(context.Value) ? context.Value : "CONTEXT");
+
+    /// <summary>
+    /// Matches the context in <see cref="ClusterConfig.Kubectl"/>. It stops at the end of a line, of a JSON string and of an HTML element,
+    /// so that a user's text cannot make it swallow what follows.
+    /// </summary>
+    [GeneratedRegex("""(?<=kubectl --context )(?:(?!\\u0022)[^"<\n])+?(?= -n )""")]
+    private static partial Regex Context();
 }

@@ -122,6 +122,7 @@ internal static class SnapshotBuilder
         {
             Uid = pod.Uid(),
             IsNode = IsNode(pod),
+            IsOfOtherWorkload = !IsOfRedisEnterprise(pod) && pod.GetLabel(ClusterConfig.StoredLabel) != ClusterConfig.StoredLabelValue,
             Revision = pod.GetLabel("controller-revision-hash"),
             IsDeleting = pod.DeletionTimestamp() is not null,
             Finalizers = [.. (pod.Finalizers() ?? []).Take(PlainText.Most).Select(finalizer => PlainText.Of(finalizer))],
@@ -148,4 +149,7 @@ internal static class SnapshotBuilder
         ?? ClusterConfig.Own;
 
     private static bool IsNode(V1Pod pod) => pod.GetLabel("redis.io/role") == "node";
+
+    private static bool IsOfRedisEnterprise(V1Pod pod) =>
+        pod.GetLabel("redis.io/role") is not null || pod.GetLabel("name") == "redis-enterprise-operator";
 }

@@ -77,7 +77,7 @@ internal sealed class ClusterViews(
         var offeredFaults = FaultTypes.Offered(cluster, all, states.IsLab);
         return new(
             cluster.Name, cluster.Kubectl, isHome, cluster.Connected, cluster.ObservedAt, cluster.Error,
-            cluster.Rec, cluster.RecTable, [.. cluster.Pods.Select(PodOf)], DatabaseOf(cluster, health),
+            cluster.Rec, cluster.RecTable, PodsOf(cluster), DatabaseOf(cluster, health),
             RouteOf(cluster.Name), FederatedOf(cluster, world), diagnosis)
         {
             Stale = cluster.Stale,
@@ -97,6 +97,10 @@ internal sealed class ClusterViews(
         {
             IsLocal = EndpointView.IsIn(cluster, endpoint, world.Clusters),
         }).ToImmutableArray();
+
+    /// <summary>Views and the reports made from them are public, and on real clusters the namespace may hold anybody's pods.</summary>
+    private ImmutableArray<PodView> PodsOf(ClusterSnapshot cluster) =>
+        [.. cluster.Pods.Where(pod => states.IsLab || !pod.IsOfOtherWorkload).Select(PodOf)];
 
     private PodView PodOf(PodSnapshot pod)
     {

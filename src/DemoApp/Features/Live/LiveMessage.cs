@@ -1,12 +1,12 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
+using DemoApp.Auth;
 
 namespace DemoApp.Features.Live;
 
 /// <summary>One message of the feed. It is serialized when it is first read, and all subscribers get the same bytes.</summary>
-/// <param name="content">It must be immutable.</param>
-internal sealed class LiveMessage(string epoch, long sequence, object content)
+internal sealed class LiveMessage
 {
     public static readonly JsonSerializerOptions Options = new(JsonSerializerDefaults.Web)
     {
@@ -15,15 +15,26 @@ internal sealed class LiveMessage(string epoch, long sequence, object content)
         TypeInfoResolver = new DefaultJsonTypeInfoResolver(),
     };
 
-    private readonly Lazy<byte[]> json = new(() => JsonSerializer.SerializeToUtf8Bytes(content, Options));
+    private readonly Lazy<byte[]> json;
+    private LiveMessage? masked;
+
+    /// <param name="content">It must be immutable.</param>
+    public LiveMessage(string epoch, long sequence, object content) =>
+        (Id, Sequence, json) = ($"{epoch}-{sequence}", sequence, new(() => JsonSerializer.SerializeToUtf8Bytes(content, Options)));
+
+    private LiveMessage(LiveMessage original, ContextMask mask) =>
+        (Id, Sequence, json) = (original.Id, original.Sequence, new(() => mask.Apply(original.Json)));
 
     /// <summary>The id with which a client resumes after this message.</summary>
-    public string Id { get; } = $"{epoch}-{sequence}";
+    public string Id { get; }
 
-    public long Sequence { get; } = sequence;
+    public long Sequence { get; }
 
     /// <summary>One JSON object in UTF-8, without a line break.</summary>
     public byte[] Json => json.Value;
+
+    /// <summary>Returns the message for visitors, who all share one copy too.</summary>
+    public LiveMessage Mask(ContextMask mask) => masked ??= new(this, mask);
 
     /// <summary>Puts the message as it is into what a transport wraps around it.</summary>
     public sealed class AsWritten : JsonConverter<LiveMessage>

@@ -40,14 +40,19 @@ export function createKubectlTables(host, { owner, onlyDatabase }) {
     pods.show(POD_COLUMNS, rows, whyEmpty(cluster, "pods") ?? "No pods.");
   }
 
-  /** @param {Cluster} cluster @param {Since} since @param {boolean} lost whether the browser has lost its connection to the server */
-  return (cluster, since, lost) => {
+  /**
+   * @param {Cluster} cluster
+   * @param {Since} since
+   * @param {boolean} lost whether the browser has lost its connection to the server
+   * @param {string} podsComment says which pods the server has left out
+   */
+  return (cluster, since, lost, podsComment = "") => {
     const isStale = lost || clusterStaleness(cluster, since(cluster.observedAt)) !== null;
     host.classList.toggle("is-stale", isStale);
     // The style sheet keeps a line free for each pod, so that nothing moves when rows come and go.
     host.style.setProperty("--pods", String(cluster.diagnosis.nodes.total));
     setText(rec.comment, `# the Redis Enterprise cluster in ${cluster.name}${isStale ? ", not current" : ""}`);
-    setText(pods.comment, onlyDatabase ? "# only the database's pods" : "");
+    setText(pods.comment, onlyDatabase ? "# only the database's pods" : podsComment);
     showRec(cluster, since);
     showPods(cluster, since);
   };

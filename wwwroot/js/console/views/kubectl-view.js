@@ -18,7 +18,8 @@ export function createKubectlView(host) {
         columns.set(name, column);
         return column.element;
       });
-      for (const cluster of feed.clusters) columns.get(cluster.name)?.show(cluster, since, lost);
+      const podsComment = feed.mode === "real" ? "# without other workloads" : "";
+      for (const cluster of feed.clusters) columns.get(cluster.name)?.show(cluster, since, lost, podsComment);
     },
   };
 }
@@ -33,9 +34,9 @@ function createColumn(name) {
     el("section.block", {}, el("h3", {}, "testdb endpoints"), endpoints, probe, federated.element),
     el("section.block", {}, el("h3", {}, "route"), el("p.small", {}, "The shop connects via ", route)));
 
-  /** @param {Cluster} cluster @param {Since} since @param {boolean} lost */
-  function show(cluster, since, lost) {
-    showTables(cluster, since, lost);
+  /** @param {Cluster} cluster @param {Since} since @param {boolean} lost @param {string} podsComment */
+  function show(cluster, since, lost, podsComment) {
+    showTables(cluster, since, lost, podsComment);
     if (setText(endpoints, cluster.database?.endpoints.join("\n") || "<none>")) mark(endpoints);
     probe.hidden = !cluster.database?.detail;
     setText(probe, `Last probe: ${cluster.database?.detail}`);

@@ -1,0 +1,119 @@
+using System.Net;
+using System.Net.Http.Json;
+using System.Text;
+using System.Text.Json;
+using DemoApp.Kubernetes;
+using DemoApp.Platform.Targets;
+using DemoApp.Tests.Auth.Access;
+using DemoApp.Tests.Running;
+using k8s;
+using k8s.Models;
+using Microsoft.AspNetCore.SignalR.Client;
+using Microsoft.Extensions.DependencyInjection;
+using Xunit;
+
+namespace DemoApp.Tests.Auth;
+
+/// <summary>What visitors may not learn about real clusters. A lab plays those clusters for a second DemoApp.</summary>
+public sealed class VisitorPrivacyTests
+{
+    private const string Account = "123456789012";
+    private const string OtherPod = "payroll-export";
+
+    private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [InlineData("kubectl --context gke_shop_west -n redis get rec", "kubectl --context CONTEXT -n redis get rec")]
+    [InlineData("kubectl --context east -n redis get rec", "kubectl --context east -n redis get rec")]
+    [InlineData("kubectl -n redis get rec", "kubectl -n redis get rec")]
+    [InlineData("See kubectl --context 'a b' -n x get svc | kubectl --context c -n y apply.",
+        "See kubectl --context CONTEXT -n x get svc | kubectl --context CONTEXT -n y apply.")]
+    [InlineData("""["kubectl --context \u0027a b\u0027 -n x"]""", """["kubectl --context CONTEXT -n x"]""")]
+    [InlineData("""["kubectl --context a","b -n x"]""", """["kubectl --context a","b -n x"]""")]
+    [InlineData("""[\u0022kubectl --context a\u0022,\u0022b -n x]""", """[\u0022kubectl --context a\u0022,\u0022b -n x]""")]
+    [InlineData("<td>kubectl --context a</td><td>b -n x</td>", "<td>kubectl --context a</td><td>b -n x</td>")]
+    public void Mask_ReplacesPrivateContexts_AndNeverReachesIntoTheNextField(string text, string masked) =>
+        Assert.Equal(masked, KubectlLines.MaskContexts(text, ["east"]));
+
+    [Fact]
+    [CiTier]
+    public async Task Visitor_OnRealClusters_ReadsNoContextAndNoOtherPod()
+    {
+        await using var lab = new RunningApplication();
+        await lab.InitializeAsync();
+        await CreateOtherPodAsync(lab);
+        await using var program = new RunningApplication([.. await DescribeAsRealAsync(lab)]);
+        await program.InitializeAsync();
+        using HttpClient visitor = program.Client(), presenter = program.Client(presenter: true), inLab = lab.Client();
+        await Until.SeenAsync("the pods", () => presenter.GetStringAsync("/api/v1/clusters/demo-clustera", Ct), IsHealthy);
+        await Until.SeenAsync("the other pod in the lab", () => inLab.GetStringAsync("/api/v1/clusters", Ct), HasOtherPod);
+        using var started = await presenter.PostAsJsonAsync("/api/v1/operations", new { kind = "killPods", cluster = "demo-clustera" }, Ct);
+        Assert.True(started.StatusCode == HttpStatusCode.Accepted, await started.Content.ReadAsStringAsync(Ct));
+        await Until.SeenAsync("a report", () => ReadAsync(visitor, "/api/v1/report"), HasOperatorPod);
+
+        string[] withCommands =
+        [
+            await ReadAsync(visitor, "/api/v1/clusters"), await ReadAsync(visitor, $"{started.Headers.Location}"),
+            await ReadAsync(visitor, "/api/v1/live/stream?limit=1"), await ReadHubAsync(program), await CallToolAsync(visitor),
+        ];
+        List<string> read = [.. withCommands];
+        foreach (var row in AccessTable.Rows.Where(row => row is { Method: "GET", Pattern: not "/api/v1/live/stream" }))
+        {
+            read.Add(await ReadAsync(visitor, row.Address));
+        }
+
+        Assert.All(withCommands, text => Assert.Contains("kubectl --context CONTEXT -n redis", text, StringComparison.Ordinal));
+        Assert.All(read, text => Assert.DoesNotMatch($"{Account}|{OtherPod}", text));
+        Assert.Contains(Account, await ReadAsync(presenter, "/api/v1/clusters"), StringComparison.Ordinal);
+        Assert.Contains(Account, await ReadAsync(presenter, "/api/v1/live/stream?limit=1"), StringComparison.Ordinal);
+        Assert.Empty(program.Errors);
+
+        static bool IsHealthy(string text) => text.Contains("\"health\":\"Healthy\"", StringComparison.Ordinal);
+
+        static bool HasOperatorPod(string text) => text.Contains("redis-enterprise-operator-", StringComparison.Ordinal);
+
+        static bool HasOtherPod(string text) => text.Contains(OtherPod, StringComparison.Ordinal);
+    }
+
+    private static async Task CreateOtherPodAsync(RunningApplication lab)
+    {
+        using var api = new k8s.Kubernetes(KubernetesClientConfiguration.BuildConfigFromConfigFile(lab.Kubeconfig));
+        var pod = new V1Pod { Metadata = new() { Name = OtherPod }, Spec = new() { Containers = [new() { Name = "job", Image = "job" }] } };
+        await api.CoreV1.CreateNamespacedPodAsync(pod, "redis", cancellationToken: Ct);
+    }
+
+    /// <returns>The settings that name the lab's clusters by contexts like those of EKS.</returns>
+    private static async Task<IEnumerable<string>> DescribeAsRealAsync(RunningApplication lab)
+    {
+        const string Prefix = $"arn:aws:eks:eu-west-1:{Account}:cluster/";
+        var kubeconfig = await File.ReadAllTextAsync(lab.Kubeconfig, Ct);
+        var file = $"{lab.Kubeconfig}-renamed";
+        await File.WriteAllTextAsync(file, kubeconfig.Replace("demo-cluster", $"{Prefix}demo-cluster", StringComparison.Ordinal), Ct);
+        return lab.Services.GetRequiredService<Target>().Clusters.SelectMany((cluster, index) => new[]
+        {
+            $"--Clusters:{index}:Name={cluster.Name}", $"--Clusters:{index}:Kubeconfig={file}",
+            $"--Clusters:{index}:Context={Prefix}{cluster.Context}", $"--Clusters:{index}:Testdb={cluster.Testdb}",
+        }).Append("--Report:Keep=none");
+    }
+
+    private static async Task<string> ReadAsync(HttpClient client, string path)
+    {
+        using var response = await client.GetAsync(path, Ct);
+        return await response.Content.ReadAsStringAsync(Ct);
+    }
+
+    private static async Task<string> ReadHubAsync(RunningApplication program)
+    {
+        await using var hub = new HubConnectionBuilder().WithUrl(new Uri(program.Address, "/hubs/live")).Build();
+        await hub.StartAsync(Ct);
+        return (await hub.StreamAsync<JsonElement>("Feed", (string?)null, Ct).FirstAsync(Ct)).GetRawText();
+    }
+
+    private static async Task<string> CallToolAsync(HttpClient client)
+    {
+        const string Call = """{"jsonrpc":"2.0","id":1,"method":"tools/call","params":{"name":"get_clusters"}}""";
+        using var body = new StringContent(Call, Encoding.UTF8, "application/json");
+        using var response = await client.SendAsync(HttpMethod.Post, "/mcp", body, ("Accept", "application/json, text/event-stream"));
+        return await response.Content.ReadAsStringAsync(Ct);
+    }
+}
