@@ -75,7 +75,7 @@ internal partial class Program
         builder.Services.AddDrain(builder.Configuration);
         builder.Services.AddHosting();
         builder.AddTelemetry();
-        builder.ValidateSettings(willListen: !start.IsCheck);
+        builder.ValidateSettings(willListen: !start.IsCheck, isRoom: start.Room);
         builder.AddLabIfNeeded(target);
         configure?.Invoke(builder);
 

@@ -18,13 +18,14 @@ internal static class HostSettings
     };
 
     /// <returns>What DemoApp is to run on.</returns>
+    /// <exception cref="OptionsValidationException">A setting is unknown, or those of the target are invalid.</exception>
     /// <exception cref="NothingToCheckException">The command is <c>check</c>, and no target is named.</exception>
     public static Target AddSettings(this WebApplicationBuilder builder, StartOptions start)
     {
         // By default only the Development environment finds the assets of a program that is built but not published.
         builder.WebHost.UseStaticWebAssets();
         builder.Configuration.AddUserSettings(start.Folders);
-        AnsiJsonSource.Apply(builder.Configuration).ForEach(note => builder.Services.AddSingleton(note));
+        RefuseUnknownSettings(builder.Configuration);
         builder.Configuration.TrimLineBreaks();
         builder.Configuration.CompletePaths(start.Folders).ForEach(note => builder.Services.AddSingleton(note));
         var target = builder.Configuration.FindTarget();
@@ -46,18 +47,29 @@ internal static class HostSettings
     /// after the lab has prepared its data directory, which <c>Lab:Reset</c> empties.
     /// </summary>
     /// <exception cref="OptionsValidationException">Has one failure for each invalid setting.</exception>
-    public static void ValidateSettings(this WebApplicationBuilder builder, bool willListen)
+    public static void ValidateSettings(this WebApplicationBuilder builder, bool willListen, bool isRoom = false)
     {
         var configuration = builder.Configuration;
         // This provider creates nothing but options. Disposing it would dispose the configuration, which the host still needs.
         var validator = builder.Services.BuildServiceProvider().GetRequiredService<IStartupValidator>();
-        string[] errors =
+        ThrowIfAny(
         [
-            .. UrlCheck.FindErrors(configuration, willListen),
+            .. UrlCheck.FindErrors(configuration, willListen, isRoom),
             .. CertificateCheck.FindErrors(configuration),
             .. Target.IsNamedIn(configuration) ? [] : CatchFailures(builder.ValidateLab),
             .. CatchFailures(validator.Validate),
-        ];
+        ]);
+    }
+
+    /// <summary>The command line has checked its own settings.</summary>
+    private static void RefuseUnknownSettings(IConfiguration configuration)
+    {
+        ThrowIfAny([.. SettingsFile.GetPaths(configuration).SelectMany(path => SettingsFile.FindErrors(path, SettingCatalog.All))]);
+        ThrowIfAny([.. IgnoredVariables.FindResetErrors(configuration)]);
+    }
+
+    private static void ThrowIfAny(string[] errors)
+    {
         if (errors.Length > 0)
         {
             throw new OptionsValidationException(Options.DefaultName, typeof(HostSettings), errors);

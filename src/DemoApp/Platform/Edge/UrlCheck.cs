@@ -11,10 +11,11 @@ internal static class UrlCheck
     private const int MaxPortsTried = 20;
 
     /// <param name="willListen">False for demoapp check, which may run beside the demo that holds the port.</param>
-    public static IEnumerable<string> FindErrors(IConfiguration configuration, bool willListen = true) =>
-        ListenAddresses.Read(configuration).Select(address => FindError(address, configuration, willListen)).OfType<string>();
+    /// <param name="isRoom">Whether <c>--room</c> has replaced localhost by every interface.</param>
+    public static IEnumerable<string> FindErrors(IConfiguration configuration, bool willListen = true, bool isRoom = false) =>
+        ListenAddresses.Read(configuration).Select(address => FindError(address, configuration, willListen, isRoom)).OfType<string>();
 
-    private static string? FindError(ListenAddress address, IConfiguration configuration, bool willListen)
+    private static string? FindError(ListenAddress address, IConfiguration configuration, bool willListen, bool isRoom)
     {
         var (setting, url) = (address.Setting, address.Url);
         if (address.Uri is not { } uri)
@@ -35,7 +36,7 @@ internal static class UrlCheck
         {
             null => null,
             { SocketErrorCode: SocketError.AddressAlreadyInUse } when !willListen => null,
-            { SocketErrorCode: SocketError.AddressAlreadyInUse } => $"{setting} {url} is taken: {Advise(address, endpoint, configuration)}",
+            { SocketErrorCode: SocketError.AddressAlreadyInUse } => DescribeTaken(address, endpoint, configuration, isRoom),
             { SocketErrorCode: SocketError.AccessDenied } =>
                 $"{setting} {url} cannot be used: the system reserves port {uri.Port}. Set {setting} to another port.",
             var error => $"{setting} {url} cannot be used ({error.Message}). Set {setting} to an address of this machine.",
@@ -52,23 +53,27 @@ internal static class UrlCheck
         return IPAddress.TryParse(uri.Host, out var ip) ? ip : null;
     }
 
-    private static string Advise(ListenAddress address, IPEndPoint taken, IConfiguration configuration) =>
-        configuration[LabFolder.Setting] is { Length: > 0 } data && LabFolder.IsInUse(data)
-            ? $"DemoApp is already running, with its data in {data}. Stop it with Ctrl-C, or start a second copy with "
-                + $"--Urls=http://127.0.0.1:0 --Lab:KubernetesPort=0 --Lab:TestdbPort=0 --{LabFolder.Setting}=ANOTHER-FOLDER."
-            : $"another program listens on port {taken.Port}. Stop it or set {address.Setting}{SuggestFreePort(address, taken)}.";
-
-    private static string SuggestFreePort(ListenAddress address, IPEndPoint taken)
+    private static string DescribeTaken(ListenAddress address, IPEndPoint taken, IConfiguration configuration, bool isRoom)
     {
-        var port = $":{taken.Port}";
+        if (configuration[LabFolder.Setting] is { Length: > 0 } data && LabFolder.IsInUse(data))
+        {
+            return $"Port {taken.Port} is taken: DemoApp is already running, with its data in {data}. Stop it with Ctrl-C, or start a "
+                + $"second copy with --port 0 --Lab:KubernetesPort=0 --Lab:TestdbPort=0 --{LabFolder.Setting}=ANOTHER-FOLDER.";
+        }
+
         var free = Enumerable.Range(taken.Port + 1, MaxPortsTried)
             .FirstOrDefault(next => next <= IPEndPoint.MaxPort && TryListen(address, new(taken.Address, next)) is null);
-        var isPortInUrls = address.Setting == "Urls" && address.Url.Contains(port, StringComparison.Ordinal);
-        if (free == 0 || !isPortInUrls)
+        // The flag --port stands for this address, which is also the default.
+        if (address.Setting == "Urls" && address.Url == $"http://{(isRoom ? "*" : "localhost")}:{taken.Port}")
         {
-            return "";
+            return $"Port {taken.Port} is taken: another program listens on it. Stop that program, or start DemoApp with --port {free}.";
         }
-        return $", such as --Urls={address.Url.Replace(port, $":{free}", StringComparison.Ordinal)}";
+
+        var port = $":{taken.Port}";
+        var canSuggest = free != 0 && address.Setting == "Urls" && address.Url.Contains(port, StringComparison.Ordinal);
+        var example = canSuggest ? $", such as --Urls={address.Url.Replace(port, $":{free}", StringComparison.Ordinal)}" : "";
+        return $"{address.Setting} {address.Url} is taken: another program listens on port {taken.Port}. "
+            + $"Stop it or set {address.Setting}{example}.";
     }
 
     /// <summary>

@@ -102,24 +102,21 @@ public sealed partial class OwnRedisTests
     }
 
     [Fact]
-    public async Task Check_WithoutATarget_SaysWhatItNeeds_AndNamesAMisspeltFlag()
+    public async Task Check_WithoutATarget_SaysWhatItNeeds()
     {
-        await using var check = DemoProgram.Launch("1", "check", "--contxt", "a");
+        await using var check = DemoProgram.Launch("1", "check");
 
         Assert.Equal(1, await check.ExitAsync());
         Assert.Equal(
-            "contxt is not a setting. Did you mean --context?\n"
-                + "demoapp check needs --context NAME for each of your clusters, or --redis URL. The lab needs no check.",
-            check.Output.Trim());
+            "demoapp check needs --context NAME for each of your clusters, or --redis URL. The lab needs no check.", check.Output.Trim());
     }
 
     [Fact]
-    public async Task Check_WithAnInvalidSetting_AlsoNamesAMisspeltFlag()
+    public async Task Check_WithAnInvalidSetting_NamesIt()
     {
-        var report = await OwnSetup.CheckAsync("--redis", "redis://127.0.0.1:1", "--Shop:Queue=0", "--contxt", "a");
+        var check = Assert.Single((await OwnSetup.CheckAsync("--redis", "redis://127.0.0.1:1", "--Shop:Queue=0")).Checks);
 
-        Assert.Equal(["DemoApp cannot start.", "A setting is ignored."], report.Checks.Select(check => check.Summary));
-        Assert.Equal("contxt is not a setting. Did you mean --context?", report.Checks[^1].Remedy);
+        Assert.Equal(("DemoApp cannot start.", "Shop:Queue is '0'. Use a whole number from 1 to 100000."), (check.Summary, check.Remedy));
     }
 
     [Fact]

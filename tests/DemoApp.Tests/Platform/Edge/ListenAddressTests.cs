@@ -62,6 +62,20 @@ public sealed class ListenAddressTests
         Assert.StartsWith($"Urls http://127.0.0.1:{port} is taken: another program listens on port {port}. Stop it or set Urls", sentence, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("localhost", false, "start DemoApp with --port ")]
+    [InlineData("*", true, "start DemoApp with --port ")]
+    [InlineData("*", false, "such as --Urls=http://*:")]
+    public void Check_TakenPort_AdvisesTheFlag_IfThatKeepsTheHost(string host, bool isRoom, string advice)
+    {
+        using var other = new TcpListener(IPAddress.Loopback, 0);
+        other.Start();
+
+        var errors = UrlCheck.FindErrors(Of($"Urls=http://{host}:{((IPEndPoint)other.LocalEndpoint).Port}"), isRoom: isRoom);
+
+        Assert.Contains(advice, Assert.Single(errors), StringComparison.Ordinal);
+    }
+
     /// <summary>Node.js listens on ::1 for "localhost". Only Windows lets a wildcard bind beside a program on 127.0.0.1.</summary>
     [Theory]
     [InlineData("*", "127.0.0.1")]
