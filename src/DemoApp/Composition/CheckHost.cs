@@ -5,6 +5,7 @@ using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Talk.Setup;
 using DemoApp.Kubernetes;
+using DemoApp.Platform.Targets;
 using DemoApp.Redis;
 using Microsoft.Extensions.Options;
 
@@ -29,10 +30,11 @@ internal static class CheckHost
     public static async Task RunAsync(StartOptions start, Func<StartOptions, WebApplication> build)
     {
         SetupReport report;
+        Target? target = null;
         ConcurrentQueue<SetupCheck> finished = [];
         try
         {
-            report = await Task.Run(() => CheckAsync(start, build, finished.Enqueue)).WaitAsync(Timeout, TimeProvider.System);
+            report = await Task.Run(() => CheckAsync(start, Build, finished.Enqueue)).WaitAsync(Timeout, TimeProvider.System);
         }
         catch (NothingToCheckException e)
         {
@@ -42,14 +44,22 @@ internal static class CheckHost
         }
         catch (TimeoutException)
         {
-            const string Remedy =
-                "An API server, a sign-in or a database hangs. Run kubectl get rec with each context, and then try again.";
+            var remedy = target is { HasKubernetes: false }
+                ? "The Redis server hangs. See whether it responds to redis-cli ping from this machine, and then try again."
+                : "An API server, a sign-in or a database hangs. Run kubectl get rec with each context, and then try again.";
             var summary = $"The check did not finish within {Timeout.TotalSeconds:0} s.";
-            report = new([.. finished, new(null, "timeout", CheckStatus.Fail, summary, Remedy)]);
+            report = new([.. finished, new(null, "timeout", CheckStatus.Fail, summary, remedy)]);
         }
 
         Console.WriteLine(Format(report));
         Environment.ExitCode = report.Ok ? 0 : 1;
+
+        WebApplication Build(StartOptions options)
+        {
+            var app = build(options);
+            target = app.Services.GetRequiredService<Target>();
+            return app;
+        }
     }
 
     public static async Task<SetupReport> CheckAsync(

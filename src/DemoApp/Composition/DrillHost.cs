@@ -32,9 +32,15 @@ internal sealed class DrillHost(
             await FailAsync(refusal);
             return;
         }
+        var labFolder = LabFolder.Of(builder.Configuration, builder.Environment.ContentRootPath);
         if (options.List)
         {
-            await ListAsync(LabFolder.Of(builder.Configuration, builder.Environment.ContentRootPath));
+            await ListAsync(labFolder);
+            return;
+        }
+        if (LabFolder.IsInUse(labFolder))
+        {
+            await FailAsync($"DemoApp is already running, with its data in {labFolder}. Sign in to its console, and open /drill there.");
             return;
         }
 

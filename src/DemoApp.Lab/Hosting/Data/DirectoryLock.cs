@@ -7,6 +7,8 @@ namespace DemoApp.Lab.Hosting.Data;
 /// <summary>Locks the data directory against other processes until it is disposed or this process ends.</summary>
 internal sealed class DirectoryLock : IDisposable
 {
+    private const string FileName = "lock";
+
     private readonly FileStream file;
 
     private DirectoryLock(FileStream file) => this.file = file;
@@ -15,7 +17,7 @@ internal sealed class DirectoryLock : IDisposable
     /// <exception cref="LabConfigurationException">Another process holds the lock, or the directory is not writable.</exception>
     public static DirectoryLock Acquire(string directory)
     {
-        var path = Path.Combine(Path.GetFullPath(directory), "lock");
+        var path = Path.Combine(Path.GetFullPath(directory), FileName);
         try
         {
             Directory.CreateDirectory(Path.GetDirectoryName(path)!);
@@ -35,6 +37,17 @@ internal sealed class DirectoryLock : IDisposable
         catch (Exception e) when (DiskProblems.IsDiskError(e) || e is NotSupportedException)
         {
             throw DirectoryProblem.ToException(directory, e);
+        }
+    }
+
+    /// <summary>Writes nothing, unlike <see cref="Acquire"/>.</summary>
+    /// <exception cref="IOException">Another process holds the lock.</exception>
+    public static void ThrowIfHeld(string directory)
+    {
+        var path = Path.Combine(directory, FileName);
+        if (File.Exists(path))
+        {
+            File.OpenRead(path).Dispose();
         }
     }
 

@@ -34,6 +34,8 @@ internal sealed class LabDirectory : IDisposable
         DirectoryLock? guard = null;
         try
         {
+            // A running lab replaces its files, so reading their formats could fail with a misleading error.
+            DirectoryLock.ThrowIfHeld(options.DataDirectory);
             DirectoryFormat.Check(options.DataDirectory);
             guard = DirectoryLock.Acquire(options.DataDirectory);
             var directory = new LabDirectory(Path.GetFullPath(options.DataDirectory), guard);

@@ -18,6 +18,8 @@ public sealed class LabDirectoryTests : IDisposable
     public void Directory_OfAnotherProgram_IsInUse()
     {
         using var first = Open();
+        // This would be refused for its format, if the files of a running lab were read.
+        File.WriteAllText(Path.Combine(Root, "format"), "999");
         Assert.Equal(
             $"Lab:DataDirectory {Root} is in use by another program. Stop that one, or set Lab:DataDirectory to another folder.", Refusal());
     }

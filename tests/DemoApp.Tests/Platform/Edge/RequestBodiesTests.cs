@@ -112,6 +112,15 @@ public sealed class RequestBodiesTests(RunningApplication program) : IClassFixtu
     }
 
     [Fact]
+    public async Task Kind_Failover_IsToldOfFederate()
+    {
+        var (status, text) = await PostAsync(Operations, "application/json", """{"kind":"failover"}""");
+
+        Assert.Equal(422, status);
+        Assert.Contains("The kind that fails over is federate.", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Json_NestedTooDeeply_NamesTheLimit()
     {
         var body = "{\"x\":" + new string('[', 200) + new string(']', 200) + "}";

@@ -67,8 +67,16 @@ internal sealed class OperationRequestConverter : JsonConverter<OperationRequest
 
         // Some generated clients send the name of their enum's member, such as "Break".
         var found = OperationKinds.All.FirstOrDefault(kind => kind.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
-        return found ?? throw OperationRefusedException.NotPossible(
-            $"There is no kind '{name}'. Use one of {string.Join(", ", OperationKinds.All)}.");
+        if (found is not null)
+        {
+            return found;
+        }
+
+        // The console's button is called Fail over.
+        var isFailover = string.Concat(name.Where(char.IsLetter)).Equals("failover", StringComparison.OrdinalIgnoreCase);
+        var advice = isFailover ? " The kind that fails over is federate." : "";
+        throw OperationRefusedException.NotPossible(
+            $"There is no kind '{name}'.{advice} Use one of {string.Join(", ", OperationKinds.All)}.");
     }
 
     private static void RefuseUnknownFields(Dictionary<string, JsonElement> sent, OperationKind kind)
