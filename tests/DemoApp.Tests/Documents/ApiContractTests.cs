@@ -118,7 +118,8 @@ public sealed class ApiContractTests(RunningApplication program) : IClassFixture
     [Fact]
     public Task UnknownName_IsAnsweredWithThoseThatExist() => ForEachCallAsync(call => call.Path.Contains('{'), async call =>
     {
-        var unknown = call with { Path = call.Path.Replace("{", "no-{", StringComparison.Ordinal) + "?format=md" };
+        var query = call.Method == "get" ? "?format=md" : "";
+        var unknown = call with { Path = call.Path.Replace("{", "no-{", StringComparison.Ordinal) + query };
         var valid = call.Path.EndsWith("/cart", StringComparison.Ordinal) ? """{"product":"mug"}""" : """{"width":1,"height":1}""";
         var (status, body) = await SendAsync(unknown, call.NeedsBody ? valid : null, "application/json");
         Assert.Equal(404, status);

@@ -29,7 +29,8 @@ internal sealed class CommonResponsesFilter : IOperationFilter
             AddProblem(operation, context, 415, "The body is not JSON in UTF-8.");
         }
 
-        if (operation.RequestBody is not null || operation.Parameters?.Any(parameter => parameter.In == ParameterLocation.Query) == true)
+        var hasQuery = operation.Parameters?.Any(parameter => parameter.In == ParameterLocation.Query) == true;
+        if (hasQuery || context.ApiDescription.HttpMethod != HttpMethods.Get)
         {
             AddProblem(operation, context, 400, "The request is malformed. The detail names the field or the parameter.");
         }
