@@ -7,16 +7,6 @@ namespace DemoApp.Composition;
 /// <summary>Fills in what <c>--context</c> leaves open.</summary>
 internal static class OwnClusters
 {
-    /// <summary>Each probe on a new socket costs the API server a TLS handshake, and takes four round trips instead of two.</summary>
-    private static readonly Dictionary<string, string> TunnelDefaults = new()
-    {
-        ["Testdb:Deadline"] = "2s",
-        ["Testdb:HedgeAfter"] = "800ms",
-        ["Testdb:ProbeLimit"] = "3s",
-        ["Testdb:ProbeInterval"] = "500ms",
-        ["Testdb:RetryInterval"] = "500ms",
-    };
-
     /// <exception cref="OptionsValidationException">The settings contradict each other, or the discovery failed.</exception>
     public static Target FindTarget(this IConfiguration configuration)
     {
@@ -32,14 +22,6 @@ internal static class OwnClusters
         if (errors.Count > 0)
         {
             throw new OptionsValidationException(Options.DefaultName, typeof(OwnClusters), errors);
-        }
-
-        if (clusters.Any(cluster => cluster.UsesPortForward))
-        {
-            foreach (var (key, value) in TunnelDefaults)
-            {
-                configuration[key] ??= value;
-            }
         }
 
         return target with { Clusters = clusters };

@@ -1,4 +1,5 @@
 using DemoApp.Platform;
+using DemoApp.Platform.Html;
 using DemoApp.Platform.Settings;
 using DemoApp.Platform.Targets;
 using DemoApp.Redis.Probing;
@@ -20,11 +21,13 @@ internal static class TestdbServices
         services.AddOptions<TestdbOptions>()
             .BindAndValidate(configuration.GetSection("Testdb"))
             .Configure<Target>((options, target) => options.Sites = [.. target.Clusters.Select(SiteSettings.ToSite)])
+            .Configure<Target>((options, target) => options.UsesPortForward = target.Clusters.Any(cluster => cluster.UsesPortForward))
             .Validate(options => SiteSettings.FindErrors(options.Sites))
             .Validate(
                 options => options.FallbackRoute is TestdbRoute.Own or TestdbRoute.Federated or TestdbRoute.Group,
                 "Testdb:FallbackRoute must be testdb, testdb-federated or group.")
             .ValidateOnStart();
+        services.AddSingleton(provider => new RequestDeadline(provider.GetRequiredService<TestdbOptions>().Deadline));
         services.AddSingleton<TestdbMonitor>();
         services.AddSingletonWithRunningClock<WriteCheck>();
         services.AddSingletonWithRunningClock<TestdbSites>();

@@ -1,3 +1,4 @@
+using DemoApp.Platform.Settings;
 using DemoApp.Redis;
 using DemoApp.Tests.Platform.Settings;
 using Microsoft.Extensions.Options;
@@ -23,6 +24,40 @@ public sealed class TestdbOptionsTests
         var options = Read(("Clusters:0:Name", "demo-clustera"), ("Clusters:0:Testdb", "127.0.0.1:11069"), ("Testdb:Deadline", "00:00:02"));
         Assert.Equal(TimeSpan.FromSeconds(2), options.Deadline);
         Assert.Equal("demo-clustera", Assert.Single(options.Sites).Name);
+    }
+
+    [Theory]
+    [InlineData(false, null, "1s 1s 200ms")]
+    [InlineData(false, "20s", "20s 20s 200ms")]
+    [InlineData(false, "100ms", "100ms 1s 40ms")]
+    [InlineData(true, null, "2s 3s 800ms")]
+    [InlineData(true, "20s", "20s 20s 800ms")]
+    [InlineData(true, "500ms", "500ms 3s 200ms")]
+    public void ProbeLimitAndHedging_FollowTheDeadline(bool usesPortForward, string? deadline, string expected)
+    {
+        var options = Read(
+            ("Clusters:0:Name", "a"), ("Clusters:0:Testdb", "h:1"), ("Clusters:0:PortForward", $"{usesPortForward}"),
+            ("Testdb:Deadline", deadline));
+
+        Assert.Equal(expected, Format(options.Deadline, options.ProbeLimit, options.HedgeAfter));
+    }
+
+    [Fact]
+    public void Time_ThatIsSet_FollowsNoOther()
+    {
+        var options = Read(("Clusters:0:Name", "a"), ("Clusters:0:Testdb", "h:1"), ("Testdb:Deadline", "20s"), ("Testdb:ProbeLimit", "2s"));
+
+        Assert.Equal("2s", Format(options.ProbeLimit));
+    }
+
+    [Fact]
+    public void IdleShop_IsNotProbedMoreOftenThanABusyOne()
+    {
+        var options = Read(
+            ("Clusters:0:Name", "a"), ("Clusters:0:Testdb", "h:1"), ("Testdb:ProbeInterval", "5s"),
+            ("Testdb:EndpointProbeInterval", "30s"));
+
+        Assert.Equal("5s 30s", Format(options.QuietProbeInterval, options.QuietEndpointProbeInterval));
     }
 
     [Theory]
@@ -86,6 +121,8 @@ public sealed class TestdbOptionsTests
         Assert.StartsWith("Clusters:0:Testdb ", message, StringComparison.Ordinal);
         Assert.DoesNotContain("secret", message, StringComparison.Ordinal);
     }
+
+    private static string Format(params TimeSpan[] times) => string.Join(' ', times.Select(DurationText.Format));
 
     private static TestdbOptions Read(params (string Key, string? Value)[] settings) =>
         TestOptions.Create<TestdbOptions>((services, configuration) => services.AddTestdb(configuration), settings);

@@ -6,7 +6,10 @@ import { rooted } from "../shared/root.js";
 /** @typedef {{ sender: import("./responses.js").Sender, status: number, page: Document | null }} PageResponse */
 /** @typedef {"offline" | "none" | "noBackend" | "signIn"} Obstacle */
 
-export const PAGE_TIMEOUT_MS = 10_000;
+/** How long the server may wait for Redis (Testdb:Deadline). */
+const DEADLINE_MS = Number(globalThis.document?.querySelector("script[data-deadline]")?.getAttribute("data-deadline") ?? 0);
+/** An order waits for Redis more than once, and the network needs its time too. */
+export const PAGE_TIMEOUT_MS = Math.max(10_000, 2 * DEADLINE_MS + 2000);
 const PROBE_TIMEOUT_MS = 4000, RETRY_MS = 2000;
 
 /**

@@ -13,10 +13,8 @@ public sealed class SlowDatabaseTests
     public async Task Database_ThatStallsForLessThanTheDeadline_IsNeverSilentAndFailsNoPage()
     {
         using var redis = new RedisServer();
-        // The defaults are scaled up together, which leaves the test room for a busy machine.
-        var defaults = new TestdbOptions();
-        await using var shop = await ShopHost.ServingAsync(
-            redis.Port, ("Testdb:Deadline", $"{defaults.Deadline * 4}"), ("Testdb:ProbeLimit", $"{defaults.ProbeLimit * 4}"));
+        // The blank takes back the tests' own limit for probes, which then has to follow the deadline.
+        await using var shop = await ShopHost.ServingAsync(redis.Port, ("Testdb:Deadline", "8s"), ("Testdb:ProbeLimit", ""));
         await using var admin = await redis.ConnectAsync();
         await shop.GetAsync("/");
         var seen = new HashSet<TestdbStatus> { TestdbStatus.Serving };
