@@ -28,6 +28,12 @@ internal sealed partial class WebAssets
 
     public bool Contains(string path) => files.ContainsKey(path);
 
+    public string ReadText(string path)
+    {
+        using var reader = new StreamReader(files[path].CreateReadStream());
+        return reader.ReadToEnd();
+    }
+
     /// <summary>Returns the module and everything that it imports statically, at any depth.</summary>
     public ImmutableArray<string> WithImports(string module) => imports.GetOrAdd(module, FindImports);
 
@@ -53,13 +59,12 @@ internal sealed partial class WebAssets
 
     private IEnumerable<string> ReadImports(string module)
     {
-        if (!files.TryGetValue(module, out var file))
+        if (!Contains(module))
         {
             return [];
         }
-        using var reader = new StreamReader(file.CreateReadStream());
         var address = new Uri($"http://localhost{module}");
-        return StaticImport().Matches(reader.ReadToEnd()).Select(import => new Uri(address, import.Groups["path"].Value).AbsolutePath);
+        return StaticImport().Matches(ReadText(module)).Select(import => new Uri(address, import.Groups["path"].Value).AbsolutePath);
     }
 
     [GeneratedRegex("""^import [^;]*?["'](?<path>\.[^"']+)["'];""", RegexOptions.Multiline)]

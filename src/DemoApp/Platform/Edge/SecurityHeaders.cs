@@ -25,8 +25,8 @@ internal static class SecurityHeaders
 
     private static readonly StringValues FontPolicy = $"{Policy}; font-src 'self'";
 
-    /// <summary>The pages below these paths link css/fonts.css. The API also returns a report as a page.</summary>
-    private static readonly PathString[] FontPaths = ["/admin", "/stage", "/replay", "/report", "/api/v1/report", "/api/v1/reports"];
+    /// <summary>The pages below these paths link css/fonts.css.</summary>
+    private static readonly PathString[] FontPaths = ["/admin", "/stage", "/replay", "/report"];
 
     private static readonly StringValues ShopPolicy =
         Policy.ToString().Replace("frame-ancestors 'none'", "frame-ancestors 'self'", StringComparison.Ordinal);

@@ -27,7 +27,8 @@ internal static class ReportEndpoints
             .WithSummary("Returns one run.").Produces<Report>().ProducesProblem(400).ProducesProblem(404).ProducesProblem(406);
         // A generated method has one return type, so the other formats also have a call of their own.
         api.MapGet("/reports/{id}/download",
-            (HttpContext http, ReportShelf shelf, RunBook runs, string id, string format) => AnswerAsync(http, shelf, runs, id, format))
+            (HttpContext http, ReportShelf shelf, RunBook runs, string id, string format) =>
+                AnswerAsync(http, shelf, runs, id, format, isDownload: true))
             .WithSummary($"Returns one run as a file. The format is one of {ReportFormat.Names}.")
             .Produces<Stream>(200, "application/octet-stream").ProducesProblem(400).ProducesProblem(404);
         api.MapGet("/reports", async (HttpContext http, ReportShelf shelf) =>
@@ -43,7 +44,8 @@ internal static class ReportEndpoints
         app.MapGet("/replay/{id?}", ReplayEndpoint.ShowAsync).ExcludeFromDescription();
     }
 
-    private static async Task<IResult> AnswerAsync(HttpContext http, ReportShelf reports, RunBook runs, string? id, string? format)
+    private static async Task<IResult> AnswerAsync(
+        HttpContext http, ReportShelf reports, RunBook runs, string? id, string? format, bool isDownload = false)
     {
         var shelf = reports.For(http.User);
         http.Response.Headers.CacheControl = "no-store";
@@ -62,10 +64,9 @@ internal static class ReportEndpoints
         {
             return TypedResults.Problem(none, statusCode: 404, title: id is null ? "No run yet" : "No such report");
         }
-        if (form is ReportForm.Csv or ReportForm.Spreadsheet or ReportForm.Workbook)
+        if (isDownload || form is ReportForm.Csv or ReportForm.Spreadsheet or ReportForm.Workbook)
         {
-            var extension = form == ReportForm.Workbook ? "xlsx" : "csv";
-            http.Response.Headers.ContentDisposition = $"attachment; filename=\"report-{report.Id}.{extension}\"";
+            http.Response.Headers.ContentDisposition = $"attachment; filename=\"report-{report.Id}.{ReportFormat.ExtensionOf(form)}\"";
         }
         var mediaType = ReportFormat.MediaTypeOf(form);
         return form switch
@@ -75,7 +76,7 @@ internal static class ReportEndpoints
             ReportForm.Spreadsheet => ReportResponse.Text(
                 CsvReport.Of(report, CsvStyle.ForSpreadsheet(http.Request.GetTypedHeaders().AcceptLanguage)), mediaType),
             ReportForm.Workbook => ReportResponse.Workbook(report, mediaType),
-            ReportForm.Html => await ShowAsync(report, shelf, http.RequestAborted),
+            ReportForm.Html => new StandaloneReport(report),
             _ => ReportResponse.Json(report, mediaType),
         };
     }

@@ -34,6 +34,15 @@ internal static class ReportFormat
     public static string MediaTypeOf(ReportForm form) =>
         Array.Find(All, one => one.Form == form).MediaType + (form == ReportForm.Workbook ? "" : "; charset=utf-8");
 
+    public static string ExtensionOf(ReportForm form) => form switch
+    {
+        ReportForm.Json => "json",
+        ReportForm.Markdown => "md",
+        ReportForm.Html => "html",
+        ReportForm.Workbook => "xlsx",
+        _ => "csv",
+    };
+
     /// <returns>Null: there is no such form.</returns>
     public static ReportForm? Named(string name) =>
         All.Where(one => one.Names.Contains(name, StringComparer.OrdinalIgnoreCase)).Select(one => (ReportForm?)one.Form).FirstOrDefault();

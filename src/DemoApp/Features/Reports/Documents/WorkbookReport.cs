@@ -34,11 +34,14 @@ internal static class WorkbookReport
         {
             DataCell[] cells =
             [
-                new(row.Section), new(row.At?.UtcDateTime), new(row.Offset), new(row.Site), new(row.Label ?? row.Name),
-                row.Text is null ? new(row.Number) : new(row.Text), new(row.By),
+                new(row.Section), new(row.At?.UtcDateTime), new(row.Offset), Text(row.Site), Text(row.Label ?? row.Name),
+                row.Text is null ? new(row.Number) : Text(row.Text), Text(row.By),
             ];
             await workbook.AddRowAsync(cells, cancellationToken);
         }
         await workbook.FinishAsync(cancellationToken);
     }
+
+    /// <summary>XML forbids these two characters. The library removes only the control characters that it forbids too.</summary>
+    private static DataCell Text(string? text) => new(text?.Replace('\uFFFE', '\uFFFD').Replace('\uFFFF', '\uFFFD'));
 }

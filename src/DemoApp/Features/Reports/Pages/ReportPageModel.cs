@@ -3,7 +3,7 @@ using DemoApp.Features.Reports.Model;
 
 namespace DemoApp.Features.Reports.Pages;
 
-/// <summary>The model of ReportPage.cshtml.</summary>
+/// <summary>The model of ReportPage.cshtml and ReportDocument.cshtml.</summary>
 public sealed class ReportPageModel
 {
     internal ReportPageModel(Report report, ImmutableArray<ReportSummary> saved) =>
@@ -22,6 +22,9 @@ public sealed class ReportPageModel
 
     /// <summary>Whether <see cref="OtherRuns"/> lacks the saved runs, because they cannot be read.</summary>
     internal bool LacksSavedRuns { get; init; }
+
+    /// <summary>The style sheets of a document that is read without DemoApp. Null for the page.</summary>
+    internal string? InlineStyles { get; init; }
 }
 
 /// <summary>The model of DataTable.cshtml. The first cell of each row is its header; only screen readers get the caption.</summary>

@@ -138,7 +138,8 @@ public sealed class ReportFormsTests
     [Fact]
     public async Task Workbook_HasTheRowsOfTheCsv_WithNumbersAsNumbersAndNoFormula()
     {
-        var report = Samples.Report(events: Samples.Event("Serving → <Down>\u0001", "=1+1") with { At = Samples.Began.AddSeconds(0.1) });
+        var at = Samples.Began.AddSeconds(0.1);
+        var report = Samples.Report(events: Samples.Event("Serving → <Down>\u0001\uFFFF", "=1+1\uFFFE") with { At = at });
         using var file = new MemoryStream();
         await WorkbookReport.WriteAsync(report, file, TestContext.Current.CancellationToken);
 
@@ -148,7 +149,7 @@ public sealed class ReportFormsTests
         Assert.Equal(CsvReport.Of(report).TrimEnd().Split("\r\n").Select(row => row.Split(',')[0]), rows.Select(row => row[0].Value));
         var cells = rows.Single(row => row[0].Value == "event").Select(cell => ((string?)cell.Attribute("t"), cell.Value)).ToArray();
         Assert.Equal((null, "0.1"), cells[2]);
-        Assert.Equal([("inlineStr", "Serving → <Down>"), ("inlineStr", "=1+1")], cells[5..]);
+        Assert.Equal([("inlineStr", "Serving → <Down>\uFFFD"), ("inlineStr", "=1+1\uFFFD")], cells[5..]);
         // ExcelJS and read-excel-file need the reference of each cell.
         Assert.All(rows, (row, index) => Assert.Equal(
             "ABCDEFG".Select(column => $"{column}{index + 1}"), row.Select(cell => (string?)cell.Attribute("r"))));
