@@ -9,6 +9,9 @@ internal sealed class ReportFiles(string folder) : IReportStorage
     private const string Prefix = "report-";
     private const string Suffix = ".json";
 
+    /// <summary>A newer temporary file may belong to another process that uses this folder.</summary>
+    private static readonly TimeSpan MaxWriteTime = TimeSpan.FromMinutes(1);
+
     /// <summary>Windows neither replaces nor deletes a report while a request reads it.</summary>
     private readonly Lock gate = new();
 
@@ -47,6 +50,7 @@ internal sealed class ReportFiles(string folder) : IReportStorage
         lock (gate)
         {
             AtomicFile.Write(PathOf(report.Id), file => ReportJson.Write(report, file));
+            DeleteLeftovers(before: File.GetLastWriteTimeUtc(PathOf(report.Id)) - MaxWriteTime);
             return Task.CompletedTask;
         }
     }
@@ -57,6 +61,16 @@ internal sealed class ReportFiles(string folder) : IReportStorage
         {
             File.Delete(PathOf(id));
             return Task.CompletedTask;
+        }
+    }
+
+    /// <summary>A process that is killed while it writes leaves its temporary file, and no later report has that name.</summary>
+    private void DeleteLeftovers(DateTime before)
+    {
+        var temporary = new DirectoryInfo(folder).GetFiles($"{Prefix}*{Suffix}{AtomicFile.TemporarySuffix}");
+        foreach (var file in temporary.Where(file => file.LastWriteTimeUtc < before))
+        {
+            file.Delete();
         }
     }
 

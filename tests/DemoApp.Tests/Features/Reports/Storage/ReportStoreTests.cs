@@ -30,6 +30,20 @@ public sealed class ReportStoreTests : IDisposable
     }
 
     [Fact]
+    public async Task TemporaryFile_OfAKilledProcess_IsDeletedWithTheNextSave()
+    {
+        var (abandoned, inUse) = ($"{PathOf("20200102-030405-a")}.new", $"{PathOf("20200102-030405-b")}.new");
+        await File.WriteAllTextAsync(abandoned, "{", Ct);
+        await File.WriteAllTextAsync(inUse, "{", Ct);
+        File.SetLastWriteTimeUtc(abandoned, File.GetLastWriteTimeUtc(inUse).AddMinutes(-2));
+        File.SetLastWriteTimeUtc(inUse, File.GetLastWriteTimeUtc(inUse).AddHours(1));
+
+        await Store().SaveAsync(Samples.Report(), Ct);
+
+        Assert.Equal([inUse], Directory.GetFiles(folder, "*.new"));
+    }
+
+    [Fact]
     public async Task Reports_BeyondThoseToBeKept_GoTheOldestFirst()
     {
         for (var second = 0; second < 5; second++)
