@@ -68,13 +68,18 @@ test("Key_OnRealClustersOrOutsideATalk_StartsNothing", () => {
 test("EndingFigures_LeadWithTheDowntime_AndCountOnlyWhatAttendeesDid", () => {
   const site = { site: "a", requests: { total: 2000, refused500: 200, silent504: 1000 } };
   const report = {
-    endedAt: iso(90), sites: [{ site: "b" }, site], headline: { cluster: "a", shopDowntimeSeconds: 84 },
+    endedAt: iso(90), sites: [{ site: "b" }, site], headline: { cluster: "a", shopDowntimeSeconds: 84, writesLost: 5 },
     writes: { acknowledged: 1, total: 800, lost: 4, notHere: 1 },
   };
   const figures = (change) =>
     endingFigures({ ...report, ...change }, { cluster: "a", beganAt: iso(10) })?.map(({ text, label }) => `${text} ${label}`);
   assert.deepEqual(figures(), ["1 min 24 s shop downtime", "1,200 of 2,000 requests failed", "4 writes lost, 1 still missing"]);
-  assert.deepEqual(figures({ writes: null, sites: [{ site: "a", requests: { total: 0 } }] }), ["1 min 24 s shop downtime"]);
+  assert.deepEqual(figures({ writes: { lost: 0, notHere: 3, uncounted: 2 } }).at(-1), "5 writes still missing");
+  const partly = { writes: { lost: 5 }, writeCoverage: { total: 12, checked: 9, unchecked: 3 } };
+  assert.equal(figures(partly).at(-1), "5 writes lost, 9 of 12 checked");
+  assert.equal(figures({ sites: [{ site: "b", times: { stoppedAt: iso(5) } }, site] })[0], "1 min 24 s shop downtime in a");
+  const unattended = { headline: { ...report.headline, writesLost: null }, writes: null, sites: [{ site: "a", requests: { total: 0 } }] };
+  assert.deepEqual(figures(unattended), ["1 min 24 s shop downtime"]);
   const unchecked = { writes: { total: 3, lost: 0, notHere: 0 }, headline: { ...report.headline, writesLost: null } };
   assert.deepEqual(figures(unchecked), ["1 min 24 s shop downtime", "1,200 of 2,000 requests failed"]);
   assert.equal(figures({ endedAt: iso(9) }), undefined);

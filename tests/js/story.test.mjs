@@ -124,6 +124,7 @@ test("Band_StatesItsWholeDuration_OrNone", () => {
   // The window of two minutes has only the last 58 s of this 504.
   assert.deepEqual(lastedAt(247, span("Down", 0, 20), span("Silent", 20, 185), span("Serving", 185, 247)), [165_000]);
   assert.deepEqual(lastedAt(50, span("Down", 0, 20), span("Silent", 20, 185)), [30_000]);
+  assert.deepEqual(lastedAt(50, span("Serving", 0, 20.25), span("Silent", 20.25, 22), span("Serving", 22, 50)), [2000]);
   assert.deepEqual(lastedAt(100, span("Silent", 0, 60), span("Serving", 60, 100)), [null]);
   assert.deepEqual(lastedAt(100, span("Down", 0, 20), span("Silent", 20, 40), span("Silent", 55, 100)), [null, null]);
 });

@@ -14,7 +14,7 @@ public sealed class RestartTests
     private const string Refresh = "/api/v1/audience/refresh";
 
     private static readonly string[] Milestones =
-        ["Breaking demo-clustera", "DemoApp stopped; nothing was recorded until it restarted", "Repairing demo-clustera"];
+        ["Breaking demo-clustera", "spec.clusterRecovery set to true", "Repairing demo-clustera"];
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
@@ -40,6 +40,7 @@ public sealed class RestartTests
         var ended = await Until.SeenAsync("the end of the run", ReportAsync, report => report.Status() == "ended");
         var events = ended["events"]!.AsArray().Select(one => $"{one!["text"]}");
         Assert.Equal(Milestones, events.Where(Milestones.Contains));
+        Assert.Equal(1, (int?)ended["restarts"]);
         Assert.True(ended["sites"]![0]!["visitor"]!["downtime"]!.GetValue<int>() > 0);
 
         async Task<JsonNode> ReportAsync() => JsonNode.Parse(await after.Http.GetStringAsync($"/api/v1/reports/{run}", Ct))!;

@@ -8,11 +8,7 @@ const EVERY_MS = 1000, TIMEOUT_MS = 4000, PROMPT_MS = 15_000;
 const OUTCOMES = [["ok", "the shop"], ["refused", "500"], ["silent", "504"], ["other", "another error"]];
 
 /** "All 3 attendees see 500", or "2 see 500 · 1 has not refreshed". Stale attendees last refreshed before their shop changed. */
-export function audienceWords(audience) {
-  return outcomeWords(audience) + (audience.replicas > 1 ? ` (on 1 of ${audience.replicas} replicas)` : "");
-}
-
-function outcomeWords({ attendees, outcomes, fresh = outcomes, stale = 0 }) {
+export function audienceWords({ attendees, outcomes, fresh = outcomes, stale = 0 }) {
   if (attendees === 0) return "No attendees yet";
   const parts = OUTCOMES.filter(([key]) => fresh[key] > 0).map(([key, what]) => ({ count: fresh[key], what }));
   if (parts.length === 1 && stale === 0) {

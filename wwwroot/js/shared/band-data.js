@@ -114,8 +114,14 @@ function clip(spans, from, to) {
   return spans.map((span, i) => {
     const isLastKnown = span.to >= to - MAX_GAP_MS, end = Math.min(span.to, to);
     const isWhole = isChange(spans[i - 1], span) && (isLastKnown || isChange(span, spans[i + 1]));
-    return { state: span.state, from: Math.max(span.from, from), to: end, lastedMs: isWhole ? end - span.from : null };
+    const lastedMs = isLastKnown ? end - span.from : rounded(end - span.from);
+    return { state: span.state, from: Math.max(span.from, from), to: end, lastedMs: isWhole ? lastedMs : null };
   }).filter((band) => band.to > band.from);
+}
+
+/** A state that is over is rounded to whole seconds, as the report's figures beside it are. @param {number} ms */
+function rounded(ms) {
+  return ms < 1000 ? ms : Math.round(ms / 1000) * 1000;
 }
 
 /** Returns whether one state was seen to turn into the other. @param {Span | undefined} before @param {Span | undefined} after */

@@ -9,24 +9,36 @@ import { duration } from "./format.js";
  * Shop downtime comes first, because it is measured with or without a room. The others exist only if attendees made some.
  * @param {Report} report
  * @param {Pick<Ending, "cluster" | "beganAt">} ending
- * @param {boolean} namesCluster For a screen that does not show the cluster elsewhere.
+ * @param {boolean} namesCluster For a screen that does not show the cluster elsewhere. If several failed, it is always named.
  * @returns {Figure[] | null} Null if the report is not about this outage.
  */
 export function endingFigures(report, { cluster, beganAt }, namesCluster = false) {
   const site = report.sites.find(({ site: name }) => name === cluster);
   if (!site || Date.parse(report.endedAt ?? "") < Date.parse(beganAt)) return null;
-  const { total, refused500, silent504 } = site.requests, { writes, replicas } = report;
-  const figures = [{ text: downtimeOf(report, site), label: namesCluster ? `shop downtime in ${cluster}` : "shop downtime" }];
+  const { total, refused500, silent504 } = site.requests, { replicas } = report;
+  const isAmbiguous = report.sites.some((other) => other !== site && other.times?.stoppedAt);
+  const label = namesCluster || isAmbiguous ? `shop downtime in ${cluster}` : "shop downtime";
+  const figures = [{ text: downtimeOf(report, site), label }];
   if (total > 0) figures.push({ text: `${count(refused500 + silent504)} of ${count(total)}`, label: "requests failed" });
-  // An outage can also lose earlier writes, so their total covers a longer time than that of the requests, and is not shown.
-  const areChecked = report.headline?.writesLost !== null;
-  if (writes?.total && areChecked) {
-    const missing = writes.notHere > 0 ? `, ${count(writes.notHere)} still missing` : "";
-    figures.push({ text: count(writes.lost), label: `${writes.lost === 1 ? "write" : "writes"} lost${missing}` });
-  }
-  if (writes?.uncounted) figures.push({ text: count(writes.uncounted), label: "more missing, according to cookies" });
+  const writesLost = report.headline?.writesLost;
+  if (typeof writesLost === "number") figures.push(writesFigure(report, writesLost));
   if (replicas?.incomplete) figures.push({ text: `${replicas.incomplete} of ${replicas.total}`, label: "replicas not fully counted" });
   return figures;
+}
+
+/**
+ * An outage can also lose earlier writes, so their total covers a longer time than that of the requests. It is shown only if it matters.
+ * @param {Report} report
+ * @param {number} lostOrMissing
+ * @returns {Figure}
+ */
+function writesFigure({ writes, writeCoverage }, lostOrMissing) {
+  const lost = writes?.lost ?? 0, missing = lostOrMissing - lost;
+  const isOnlyMissing = missing > 0 && lost === 0, shown = isOnlyMissing ? missing : lost;
+  const parts = [`${shown === 1 ? "write" : "writes"} ${isOnlyMissing ? "still missing" : "lost"}`];
+  if (missing > 0 && lost > 0) parts.push(`${count(missing)} still missing`);
+  if (writeCoverage?.unchecked) parts.push(`${count(writeCoverage.checked)} of ${count(writeCoverage.total)} checked`);
+  return { text: count(shown), label: parts.join(", ") };
 }
 
 /** @param {Report} report @param {SiteReport} site */

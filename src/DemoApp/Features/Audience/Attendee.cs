@@ -27,6 +27,18 @@ internal sealed class Attendee
         }
     }
 
+    /// <summary>The sites at which this process has acknowledged a write of the attendee.</summary>
+    public string[] SitesWritten
+    {
+        get
+        {
+            lock (gate)
+            {
+                return [.. sites.Where(site => site.Count + site.FromFrame > 0).Select(site => site.Claim.Site)];
+            }
+        }
+    }
+
     public void Answered(Outcome outcome, string site, DateTimeOffset at) => Volatile.Write(ref last, new(outcome, site, at));
 
     public Acknowledgements Acknowledged(string site)

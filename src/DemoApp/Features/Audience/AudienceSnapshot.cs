@@ -2,12 +2,16 @@ using System.Collections.Immutable;
 
 namespace DemoApp.Features.Audience;
 
-/// <summary>The audience at one moment, for the room and the report. It covers only this replica.</summary>
+/// <summary>The audience at one moment.</summary>
 /// <param name="Attendees">Remembered now.</param>
 /// <param name="Outcomes">Of every attendee's last request.</param>
 /// <param name="Sites">The same by the site of that request.</param>
 internal sealed record AudienceSnapshot(
-    DateTimeOffset At, int Attendees, OutcomeCounts Outcomes, ImmutableArray<SiteOutcomes> Sites, WriteCounts Writes);
+    DateTimeOffset At, int Attendees, OutcomeCounts Outcomes, ImmutableArray<SiteOutcomes> Sites, WriteCounts Writes)
+{
+    /// <summary>Each attendee's last outcome, newest first. The wall has a tile for each.</summary>
+    public ImmutableArray<AttendeeOutcome> Latest { get; init; } = [];
+}
 
 /// <param name="Ok">How many attendees got the shop.</param>
 /// <param name="Refused">How many got 500.</param>
@@ -15,6 +19,9 @@ internal sealed record AudienceSnapshot(
 /// <param name="Other">How many got another error.</param>
 internal readonly record struct OutcomeCounts(int Ok, int Refused, int Silent, int Other)
 {
+    public static OutcomeCounts From(IEnumerable<AttendeeOutcome> outcomes) =>
+        outcomes.Aggregate(default(OutcomeCounts), (counts, last) => counts.With(last.Outcome));
+
     public OutcomeCounts With(Outcome outcome) => outcome switch
     {
         Outcome.Ok => this with { Ok = Ok + 1 },
@@ -28,7 +35,7 @@ internal readonly record struct OutcomeCounts(int Ok, int Refused, int Silent, i
 /// <param name="Outcomes">What the attendees got whose last request went there.</param>
 internal sealed record SiteOutcomes(string Site, OutcomeCounts Outcomes);
 
-/// <param name="Acknowledged">Writes this process has answered with success.</param>
+/// <param name="Acknowledged">How many writes were answered with success.</param>
 /// <param name="NotHere">Missing at the last look, and not counted as lost. Looked for in the database of their own site where that was
 /// asked.</param>
 /// <param name="Late">Were missing at a look and came, wherever that was seen most.</param>

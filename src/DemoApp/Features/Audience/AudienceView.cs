@@ -1,55 +1,77 @@
 using System.Collections.Immutable;
+using System.Security.Cryptography;
+using System.Text;
 
 namespace DemoApp.Features.Audience;
 
-/// <summary>Counts the roster when asked; nothing is kept, so nothing can be stale.</summary>
+/// <summary>Counts the roster when asked, alone or together with what the other replicas have shared.</summary>
 internal sealed class AudienceView(AttendeeRoster roster, TimeProvider time)
 {
-    public AudienceSnapshot Current
-    {
-        get
-        {
-            var attendees = roster.All();
-            var all = default(OutcomeCounts);
-            var sites = new SortedDictionary<string, OutcomeCounts>(StringComparer.Ordinal);
-            foreach (var attendee in attendees)
-            {
-                if (attendee.Last is { } last)
-                {
-                    all = all.With(last.Outcome);
-                    sites[last.Site] = sites.GetValueOrDefault(last.Site).With(last.Outcome);
-                }
-            }
-            // The shop in the console's frame has no outcome, because nobody in the room holds it.
-            var inRoom = attendees.Count(attendee => attendee.Last is not null);
-            return new(time.GetUtcNow(), inRoom, all, [.. sites.Select(site => new SiteOutcomes(site.Key, site.Value))],
-                WriteLedger.Count(Ledger));
-        }
-    }
+    /// <summary>The shares of the other living replicas.</summary>
+    public IReadOnlyList<AudienceShare> Peers { get; set; } = [];
+
+    /// <summary>The attendees of this replica. Metrics use it, because a query adds up the replicas.</summary>
+    public AudienceSnapshot Current => Count([]);
+
+    /// <summary>The attendees of all replicas. One whom several have served counts once, with the latest outcome.</summary>
+    public AudienceSnapshot Room => Count(Peers);
 
     public WriteLedger Ledger => new(roster.Acknowledged, [.. roster.All().SelectMany(Entries)]);
 
-    /// <summary>How many replicas are known to serve the room. This view has only the attendees of one.</summary>
-    public int Replicas { get; set; } = 1;
+    public AudienceShare CreateShare() => AudienceShare.Create(ListAttendees(), Ledger);
 
     /// <summary>Counts the writes that were looked for since then, each once.</summary>
-    public long CountChecked(DateTimeOffset since) => roster.All().Sum(attendee => attendee.Records
-        .Where(record => record.CheckedAt >= since).GroupBy(record => record.MadeAt).Sum(site => site.Max(record => record.Writes)));
+    public WriteChecks CountChecked(DateTimeOffset since)
+    {
+        var checks =
+            from attendee in roster.All()
+            from record in attendee.Records
+            where record.CheckedAt >= since
+            group record.Writes by KeyOf(attendee, record.MadeAt);
+        var byKey = checks.ToDictionary(writes => writes.Key, writes => writes.Max());
+        return new(byKey.Values.Sum(), byKey);
+    }
 
-    /// <summary>The last outcomes, newest first: a tile each on the wall.</summary>
-    public ImmutableArray<AttendeeOutcome> Latest() =>
-        [.. roster.All().Select(attendee => attendee.Last).OfType<AttendeeOutcome>().OrderByDescending(last => last.At)];
+    private AudienceSnapshot Count(IReadOnlyList<AudienceShare> peers)
+    {
+        ImmutableArray<AttendeeOutcome> latest =
+        [
+            .. ListAttendees().Concat(peers.SelectMany(peer => peer.ListAttendees())).OrderByDescending(attendee => attendee.Last.At)
+                .DistinctBy(attendee => attendee.Key).Select(attendee => attendee.Last),
+        ];
+        var sites = latest.GroupBy(last => last.Site, (site, outcomes) => new SiteOutcomes(site, OutcomeCounts.From(outcomes)))
+            .OrderBy(site => site.Site, StringComparer.Ordinal);
+        var writes = WriteLedger.Count([Ledger, .. peers.Select(peer => peer.Writes)]);
+        return new(time.GetUtcNow(), latest.Length, OutcomeCounts.From(latest), [.. sites], writes) { Latest = latest };
+    }
+
+    /// <summary>The shop in the console's frame has no outcome, because nobody in the room holds it.</summary>
+    private IEnumerable<(string Key, AttendeeOutcome Last)> ListAttendees() =>
+        from attendee in roster.All()
+        let last = attendee.Last
+        where last is not null
+        select (Hash(attendee.Id), last);
 
     /// <summary>A write is looked for in several databases. That of its own site decides, if it was asked.</summary>
-    private static IEnumerable<LedgerEntry> Entries(Attendee attendee) =>
-        from record in attendee.Records
-        group record by record.MadeAt into site
-        let deciding = site.FirstOrDefault(record => record.Own && record.SeenAt == site.Key) ?? site.MinBy(record => record.Missing)
-        let acknowledged = attendee.Acknowledged(site.Key)
-        select new LedgerEntry(
-            $"{attendee.Id} {site.Key}", acknowledged.Count, deciding.Issued, deciding.Missing, deciding.Lost,
-            site.Max(record => record.Late))
+    private static IEnumerable<LedgerEntry> Entries(Attendee attendee)
+    {
+        var bySite = attendee.Records.ToLookup(record => record.MadeAt);
+        foreach (var site in attendee.SitesWritten.Union(bySite.Select(records => records.Key)))
         {
-            FromFrame = acknowledged.FromFrame,
-        };
+            var records = bySite[site].DefaultIfEmpty(new(site, site, Own: true));
+            var deciding = records.FirstOrDefault(record => record.Own && record.SeenAt == site)
+                ?? records.MinBy(record => record.Missing)!;
+            var acknowledged = attendee.Acknowledged(site);
+            var late = records.Max(record => record.Late);
+            yield return new(KeyOf(attendee, site), acknowledged.Count, deciding.Issued, deciding.Missing, deciding.Lost, late)
+            {
+                FromFrame = acknowledged.FromFrame,
+            };
+        }
+    }
+
+    private static string KeyOf(Attendee attendee, string site) => Hash($"{attendee.Id} {site}");
+
+    /// <summary>Keys are stored and shared, and an attendee's id opens their cart.</summary>
+    private static string Hash(string text) => Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(text)), 0, 6);
 }

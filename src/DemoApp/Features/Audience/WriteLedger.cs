@@ -1,6 +1,4 @@
 using System.Collections.Immutable;
-using System.Security.Cryptography;
-using System.Text;
 using System.Text.Json.Serialization;
 
 namespace DemoApp.Features.Audience;
@@ -9,41 +7,47 @@ namespace DemoApp.Features.Audience;
 /// <param name="Acknowledged">How many it has answered with success.</param>
 internal sealed record WriteLedger(long Acknowledged, ImmutableArray<LedgerEntry> Entries)
 {
-    /// <summary>Keeps a shared ledger within a ConfigMap.</summary>
-    private const int MaxShared = 1000;
+    /// <summary>Keeps what a replica shares of its attendees' writes within a ConfigMap.</summary>
+    public const int MaxShared = 1000;
 
     public static WriteLedger Empty { get; } = new(0, []);
 
-    /// <summary>
-    /// Every replica that serves an attendee sees the same missing writes, so they count once, as the latest request found them. No more
-    /// count than were acknowledged, because a cookie can claim anything.
-    /// </summary>
-    public static WriteCounts Count(params IReadOnlyCollection<WriteLedger> ledgers)
+    /// <summary>Every process that serves an attendee sees the same missing writes, so the latest request decides.</summary>
+    public static WriteLedger Merge(params IReadOnlyCollection<WriteLedger> ledgers)
     {
-        var (notHere, late, lost, uncounted) = (0L, 0L, 0L, 0L);
-        foreach (var entries in ledgers.SelectMany(ledger => ledger.Entries).GroupBy(entry => entry.Key))
-        {
-            var acknowledged = entries.Sum(entry => entry.Acknowledged);
-            var claimed = entries.MaxBy(entry => (entry.Issued, -entry.Missing)).Missing;
-            var missing = Math.Min(claimed, acknowledged);
-            uncounted += Math.Max(0, claimed - missing - entries.Sum(entry => entry.FromFrame));
-            var gone = Math.Min(entries.Max(entry => entry.Lost), missing);
-            lost += gone;
-            notHere += missing - gone;
-            late += Math.Min(entries.Max(entry => entry.Late), acknowledged);
-        }
-        return new(ledgers.Sum(ledger => ledger.Acknowledged), notHere, late, lost) { Uncounted = uncounted };
+        var merged =
+            from entry in ledgers.SelectMany(ledger => ledger.Entries)
+            group entry by entry.Key into byKey
+            select byKey.MaxBy(entry => (entry.Issued, -entry.Missing)) with
+            {
+                Acknowledged = byKey.Sum(entry => entry.Acknowledged),
+                FromFrame = byKey.Sum(entry => entry.FromFrame),
+                Lost = byKey.Max(entry => entry.Lost),
+                Late = byKey.Max(entry => entry.Late),
+            };
+        return new(ledgers.Sum(ledger => ledger.Acknowledged), [.. merged]);
     }
 
-    /// <summary>Hashes the keys, because an attendee's id opens their cart.</summary>
-    public WriteLedger ToShared() => this with
+    /// <summary>Missing writes beyond those that the ledgers have acknowledged are older than them, and are counted apart.</summary>
+    public static WriteCounts Count(params IReadOnlyCollection<WriteLedger> ledgers)
     {
-        Entries =
-        [
-            .. Entries.OrderByDescending(entry => (entry.Missing, entry.Late)).Take(MaxShared)
-                .Select(entry => entry with { Key = Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(entry.Key)), 0, 6) }),
-        ],
-    };
+        var all = Merge(ledgers);
+        var (notHere, late, lost, uncounted) = (0L, 0L, 0L, 0L);
+        foreach (var entry in all.Entries)
+        {
+            var missing = Math.Min(entry.Missing, entry.Acknowledged);
+            uncounted += Math.Max(0, entry.Missing - missing - entry.FromFrame);
+            var gone = Math.Min(entry.Lost, missing);
+            lost += gone;
+            notHere += missing - gone;
+            late += Math.Min(entry.Late, entry.Acknowledged);
+        }
+        return new(all.Acknowledged, notHere, late, lost) { Uncounted = uncounted };
+    }
+
+    /// <summary>Keeps the entries with the most missing writes.</summary>
+    public WriteLedger ToShared() =>
+        this with { Entries = [.. Entries.OrderByDescending(entry => (entry.Missing, entry.Late)).Take(MaxShared)] };
 }
 
 /// <summary>One attendee's writes at one site. <see cref="WriteRecord"/> describes the counts.</summary>

@@ -17,19 +17,19 @@ internal static class AudienceEndpoints
         AudienceView audience, TestdbSites sites, RefreshRate refresh, HttpContext http, int? tiles)
     {
         http.Response.Headers.CacheControl = "no-store";
-        var now = audience.Current;
+        var room = audience.Room;
         var routes = sites.All.ToDictionary(site => site.Config.Name, site => site.Health);
-        var latest = audience.Latest().Select(last => (last.Outcome, IsStale: IsStale(last, routes[last.Site]))).ToArray();
-        var shown = latest.Take(Math.Clamp(tiles ?? 0, 0, MostTiles)).ToArray();
+        var byStaleness = room.Latest.ToLookup(IsStaleNow);
+        var shown = room.Latest.Take(Math.Clamp(tiles ?? 0, 0, MostTiles)).ToArray();
         return TypedResults.Ok(new AudienceAnswer(
-            now.At, now.Attendees, now.Outcomes, now.Sites, now.Writes, [.. shown.Select(tile => tile.Outcome)],
-            [.. shown.Select(tile => tile.IsStale)], Count(isStale: true), Count(isStale: false), refresh.Seconds)
+            room.At, room.Attendees, room.Outcomes, room.Sites, room.Writes, [.. shown.Select(last => last.Outcome)],
+            [.. shown.Select(IsStaleNow)], OutcomeCounts.From(byStaleness[true]), OutcomeCounts.From(byStaleness[false]), refresh.Seconds)
         {
-            Replicas = audience.Replicas,
+            Replicas = 1 + audience.Peers.Count,
         });
 
-        OutcomeCounts Count(bool isStale) =>
-            latest.Where(one => one.IsStale == isStale).Aggregate(default(OutcomeCounts), (counts, one) => counts.With(one.Outcome));
+        // Another replica may serve a site that this one does not have.
+        bool IsStaleNow(AttendeeOutcome last) => routes.TryGetValue(last.Site, out var route) && IsStale(last, route);
     }
 
     private static bool IsStale(AttendeeOutcome last, TestdbHealth route) => route.Status switch
@@ -42,7 +42,7 @@ internal static class AudienceEndpoints
 }
 
 /// <param name="At">When it was counted.</param>
-/// <param name="Attendees">How many attendees this replica remembers.</param>
+/// <param name="Attendees">How many attendees the replicas remember.</param>
 /// <param name="Outcomes">What their last requests got.</param>
 /// <param name="Sites">The same for each cluster's shop.</param>
 /// <param name="Writes">What became of their writes.</param>
@@ -55,7 +55,7 @@ internal sealed record AudienceAnswer(
     DateTimeOffset At, int Attendees, OutcomeCounts Outcomes, ImmutableArray<SiteOutcomes> Sites, WriteCounts Writes,
     ImmutableArray<Outcome> Tiles, ImmutableArray<bool> StaleTiles, OutcomeCounts StaleOutcomes, OutcomeCounts Fresh, int RefreshSeconds)
 {
-    /// <summary>How many replicas share their reports. The figures here cover only the one that answered.</summary>
+    /// <summary>How many replicas the figures cover. Those of the other replicas are a few seconds old.</summary>
     public int Replicas { get; init; }
 
     /// <summary>The number of attendees who have not refreshed since their shop's state changed.</summary>

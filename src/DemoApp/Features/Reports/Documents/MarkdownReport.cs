@@ -14,9 +14,9 @@ internal static class MarkdownReport
         Line(text, $"# {Cell(ReportHeadline.Title(report))} ({report.Mode.ToUpperInvariant()})");
         Line(text, $"\n{Cell(ReportHeadline.Sentence(report))}");
         Line(text, $"\n- Started: {Cell(ReportWords.Began(report))}\n- Ended: {Cell(ReportWords.Ended(report))}\n- Run: `{report.Id}`");
-        if (report.Cut is not null)
+        foreach (var gap in ReportWords.Gaps(report))
         {
-            Line(text, $"- {report.Cut}");
+            Line(text, $"- {Cell(gap)}");
         }
         if (ReportFindings.Rows(report).Any())
         {

@@ -1,4 +1,3 @@
-using System.Globalization;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Model;
 using DemoApp.Redis;
@@ -31,11 +30,7 @@ internal static class ReportHeadline
     /// <summary>For example "The shop in demo-clustera was down for 53 s; no acknowledged write was lost."</summary>
     public static string Sentence(Report report)
     {
-        var text = $"{Impact(report)}; {Writes(report)}.{Unchecked(report)}";
-        if (report.Writes is { Uncounted: > 0 and var more })
-        {
-            text += $" That count may lack writes from before DemoApp's last start: attendees' cookies show {more} more as missing.";
-        }
+        var text = $"{Impact(report)}; {WriteWords.Describe(report)}";
         if (HasLostContact(report))
         {
             text += " DemoApp also lost every API server, so its own network may have failed.";
@@ -60,24 +55,8 @@ internal static class ReportHeadline
         }
         if (subjects.Length > 0)
         {
-            yield return LostWrites(report);
+            yield return WriteWords.ToFigure(report);
         }
-    }
-
-    private static Figure LostWrites(Report report)
-    {
-        const string Name = "Acknowledged writes lost";
-        if (report.HasOnlyUncheckedWrites)
-        {
-            return new(Name, "not checked", "no client asked again", IsMeasured: false);
-        }
-
-        var meaning = IsRunning(report) ? "attendees' writes, so far" : "attendees' writes, at the end of the run";
-        if (report.Writes is { Uncounted: > 0 and var more })
-        {
-            meaning = $"incomplete: cookies show {more} more as missing";
-        }
-        return new(Name, report.WritesLost?.ToString(CultureInfo.InvariantCulture) ?? "no writes", meaning, report.WritesLost is not null);
     }
 
     private static IEnumerable<Figure> Durations(Report report, SiteReport site)
@@ -153,51 +132,6 @@ internal static class ReportHeadline
             return IsRunning(report) ? $"{name} has been down for {time}" : $"{name} was down for at least {time}";
         }
         return $"{name} was down for {time}";
-    }
-
-    private static string Writes(Report report)
-    {
-        var isRunning = IsRunning(report);
-        if (report.Writes is { Lost: > 0 and var lost })
-        {
-            return lost == 1 ? "1 acknowledged write was lost" : $"{lost} acknowledged writes were lost";
-        }
-        if (report.Writes is { NotHere: 1 })
-        {
-            return $"1 acknowledged write {(isRunning ? "is" : "was")} still missing";
-        }
-        if (report.Writes is { NotHere: > 1 and var missing })
-        {
-            return $"{missing} acknowledged writes {(isRunning ? "are" : "were")} still missing";
-        }
-        if (report.HasOnlyUncheckedWrites && isRunning)
-        {
-            return "the acknowledged writes have not been checked yet";
-        }
-        if (report.HasOnlyUncheckedWrites)
-        {
-            return $"the {(report.Writes is null ? "earlier" : "acknowledged")} writes were not checked, because no client asked again";
-        }
-        if (report.Writes is null)
-        {
-            return isRunning ? "attendees have made no writes in this run yet" : "attendees made no writes in this run";
-        }
-        return isRunning ? "no acknowledged write has been lost so far" : "no acknowledged write was lost";
-    }
-
-    /// <summary>The count of lost writes covers only the clients that asked again. During the run, the others still can.</summary>
-    private static string Unchecked(Report report)
-    {
-        if (IsRunning(report) || report.HasOnlyUncheckedWrites)
-        {
-            return "";
-        }
-        return report.WriteCoverage?.Unchecked switch
-        {
-            1 => " 1 write was not checked.",
-            > 1 and var count => $" {count} writes were not checked.",
-            _ => "",
-        };
     }
 
     private static bool IsShopStillDown(SiteReport site)

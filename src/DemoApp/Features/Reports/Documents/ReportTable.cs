@@ -27,6 +27,10 @@ internal static class ReportTable
         {
             yield return new("run", null, "ended") { At = ended, Text = report.Ended };
         }
+        if (report.Restarts > 0)
+        {
+            yield return new("run", null, "restarts", report.Restarts) { Label = "restarts of DemoApp" };
+        }
     }
 
     private static IEnumerable<ReportRow> SiteRows(SiteReport site)
@@ -43,7 +47,7 @@ internal static class ReportTable
 
     private static IEnumerable<ReportRow> WriteRows(Report report)
     {
-        foreach (var (label, name, count) in ReportWords.WriteCounts(report))
+        foreach (var (label, name, count) in WriteWords.ListRows(report))
         {
             yield return new("writes", null, name, count) { Label = label, Text = count is null ? ReportWords.NotSeen : null };
         }

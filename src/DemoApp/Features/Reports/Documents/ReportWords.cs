@@ -67,37 +67,19 @@ internal static class ReportWords
         ("other", requests.Other),
     ];
 
-    public static IEnumerable<(string Name, string CsvName, long? Count)> WriteCounts(Report report)
-    {
-        var writes = report.Writes;
-        // Without a check, a count of 0 is no measurement.
-        var isUnmeasured = report.HasOnlyUncheckedWrites && writes is { NotHere: 0, Late: 0 };
-        var measured = isUnmeasured ? null : writes;
-        yield return ("acknowledged", "acknowledged", writes?.Acknowledged);
-        yield return ("missing at the end", "not here at the end", measured?.NotHere);
-        yield return ("arrived late", "came late", measured?.Late);
-        yield return ("lost", "lost", report.WritesLost);
-        if (report.WriteCoverage is { Unchecked: > 0 } coverage)
-        {
-            yield return ("not checked", "unchecked", coverage.Unchecked);
-        }
-        if (writes?.Uncounted > 0)
-        {
-            yield return ("also missing, according to cookies", "uncounted", writes.Uncounted);
-        }
-    }
+    public static IEnumerable<(string Name, string Count)> Writes(Report report) =>
+        WriteWords.ListRows(report).Select(row => (row.Name, Count(row.Count)));
 
-    public static IEnumerable<(string Name, string Count)> Writes(Report report)
+    /// <summary>Lists what the recording lacks.</summary>
+    public static IEnumerable<string> Gaps(Report report)
     {
-        foreach (var row in WriteCounts(report))
+        if (report.Restarts > 0)
         {
-            yield return (row.Name, Count(row.Count));
+            yield return "DemoApp restarted during this run, so events of that time may be missing.";
         }
-
-        var earlier = report.Writes?.Total - report.Writes?.Acknowledged;
-        if (earlier > 0)
+        if (report.Cut is not null)
         {
-            yield return ("acknowledged earlier", Count(earlier));
+            yield return report.Cut;
         }
     }
 

@@ -6,9 +6,11 @@ namespace DemoApp.Features.Reports.Figures;
 /// <summary>Computes the figures that a report leads with. They are derived on every read, so reports of all releases get them.</summary>
 internal static class ReportFigures
 {
+    /// <summary>Returns the report as readers get it, with the figures in place of the counts that only a restart needs.</summary>
     public static Report AddTo(Report report) => report with
     {
         Headline = Measure(report),
+        Counts = null,
         Sites = [.. report.Sites.Select(site => site with { Headline = Measure(report, site) })],
     };
 

@@ -20,6 +20,9 @@ internal sealed record RunShare(
     /// <summary>How many writes this replica has checked.</summary>
     public long WritesChecked { get; init; }
 
+    /// <inheritdoc cref="WriteChecks.ByKey"/>
+    public IReadOnlyDictionary<string, long> ChecksByKey { get; init; } = WriteChecks.None.ByKey;
+
     /// <summary>Replaces the report's requests and writes with those of all shares, so that none counts twice.</summary>
     public static Report Merge(Report report, IReadOnlyList<RunShare> shares)
     {
@@ -29,12 +32,16 @@ internal sealed record RunShare(
         var last = report.Events.LastOrDefault()?.Sequence ?? 0;
         var writesBefore = WriteLedger.Count([.. shares.Select(share => share.WritesBefore)]);
         var writes = WriteLedger.Count([.. shares.Select(share => share.Writes)]);
+        // A check cannot show what a database has lost later.
+        var lastStop = report.Sites.Max(site => site.Times.StoppedAt);
+        var checks = shares.Where(share => lastStop is null || share.EndedAt is null || share.EndedAt >= lastStop)
+            .Select(share => new WriteChecks(share.WritesChecked, share.ChecksByKey));
         return report with
         {
             Sites = [.. report.Sites.Select(site => MergeTotals(site, [.. bySite[site.Site]]))],
             Seconds = report.Seconds with { Sites = [.. report.Seconds.Sites.Select(site => MergeSeconds(site, bySite[site.Site]))] },
             Writes = ReportBuilder.WritesBetween(writesBefore, writes),
-            WriteCoverage = ReportBuilder.CoverageBetween(writesBefore, writes, shares.Sum(share => share.WritesChecked)),
+            WriteCoverage = ReportBuilder.CoverageBetween(writesBefore, writes, WriteChecks.Merge([.. checks]).Total),
             Events = [.. report.Events, .. findings.Select((finding, n) => finding with { Sequence = last + n + 1 })],
         };
 
@@ -47,12 +54,7 @@ internal sealed record RunShare(
 
     private static SiteReport MergeTotals(SiteReport site, SiteShare[] parts)
     {
-        var latencies = new LatencyHistogram();
-        foreach (var part in parts)
-        {
-            latencies.Add(part.Latencies.AsSpan());
-        }
-
+        var latencies = LatencyHistogram.Sum(parts.Select(part => part.Latencies));
         SiteMarks[] all = [site.Times, .. parts.Select(part => part.Marks)];
         var (failed, failedOver) = (all.MinBy(marks => marks.FirstFailureAt)!, all.MinBy(marks => marks.FailedOverAt)!);
         var times = site.Times with

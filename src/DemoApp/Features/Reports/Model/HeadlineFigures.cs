@@ -6,7 +6,7 @@ namespace DemoApp.Features.Reports.Model;
 /// <param name="DatabaseDowntimeSeconds">How long its own database refused connections or was silent.</param>
 /// <param name="NoPodReadySeconds">How long none of its database pods was ready.</param>
 /// <param name="PodsBackSeconds">How long all pods were ready again while the database was still down.</param>
-/// <param name="WritesLost">How many acknowledged writes of attendees were lost, in all clusters. Null if none was checked.</param>
+/// <param name="WritesLost">How many acknowledged writes are lost or still missing, in all clusters. Null if none was checked.</param>
 internal sealed record HeadlineFigures(
     string Cluster, double? ShopDowntimeSeconds, double DatabaseDowntimeSeconds, double NoPodReadySeconds, double PodsBackSeconds,
     long? WritesLost);

@@ -71,11 +71,26 @@ internal sealed record Report(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public WriteCoverage? WriteCoverage { get; init; }
 
-    /// <summary>Whether there were writes, and nobody has asked for them again.</summary>
-    internal bool HasOnlyUncheckedWrites => WriteCoverage is { Total: > 0, Checked: 0 } && Writes is not { Lost: > 0 };
+    /// <summary>How often DemoApp restarted during the run. What happened meanwhile was not observed. It is absent if 0.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Restarts { get; init; }
 
-    /// <summary>Null if there were no writes, or if none was checked.</summary>
-    internal long? WritesLost => HasOnlyUncheckedWrites ? null : Writes?.Lost;
+    /// <summary>Only a stopped run has them, so that it can continue. They are stored, and the API leaves them out.</summary>
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal RunCounts? Counts { get; init; }
+
+    /// <summary>Whether there were writes, and nobody has asked for them again.</summary>
+    internal bool HasOnlyUncheckedWrites => WriteCoverage is { Total: > 0, Checked: 0 } && Writes is not { LostOrMissing: > 0 };
+
+    /// <inheritdoc cref="HeadlineFigures.WritesLost"/>
+    internal long? WritesLost
+    {
+        get
+        {
+            var wasChecked = WriteCoverage is null ? Writes is not null : !HasOnlyUncheckedWrites;
+            return wasChecked ? Writes?.LostOrMissing ?? 0 : null;
+        }
+    }
 
     /// <summary>Returns whether it was recorded on these clusters. A folder of reports may also have those of other setups.</summary>
     public bool IsAbout(IEnumerable<string> clusters, string mode) =>
@@ -185,11 +200,16 @@ internal sealed record WritesReport(long Acknowledged, long NotHere, long Late, 
     public long? Total { get; init; }
 
     /// <summary>
-    /// How many more writes are missing according to attendees' cookies. The other counts cover only as many writes as the replicas of this
-    /// run have acknowledged, so they are incomplete unless this is 0. Reports of version 0.7 and earlier lack it.
+    /// How many more writes are missing, which were acknowledged before the replicas of this run started. Reports of version 0.7 and
+    /// earlier lack it.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public long? Uncounted { get; init; }
+
+    /// <summary>How many are missing, and may yet arrive.</summary>
+    internal long StillMissing => NotHere + (Uncounted ?? 0);
+
+    internal long LostOrMissing => Lost + StillMissing;
 }
 
 /// <param name="Id">The operation's id.</param>

@@ -18,6 +18,9 @@ internal sealed class TurnSight
     private readonly Dictionary<(int, string), Queue<DateTimeOffset>> told = [];
     private (int Status, string Way) last = (StatusCodes.Status200OK, "");
 
+    /// <summary>Continues after the responses from before a restart, so that the first success after their errors is a turn.</summary>
+    public void Resume(bool wasFailing) => last = (wasFailing ? StatusCodes.Status500InternalServerError : StatusCodes.Status200OK, "");
+
     public AnswerTurn? See(string site, int status, string way, TimeProvider time)
     {
         var now = (Status: status >= 500 ? status : StatusCodes.Status200OK, way);

@@ -15,6 +15,17 @@ internal sealed class LatencyHistogram
     private readonly int[] counts = new int[Octaves * Parts];
     private int total;
 
+    /// <param name="parts">The <see cref="Buckets"/> of each histogram.</param>
+    public static LatencyHistogram Sum(params IEnumerable<ImmutableArray<int>> parts)
+    {
+        var sum = new LatencyHistogram();
+        foreach (var buckets in parts)
+        {
+            sum.Add(buckets.AsSpan());
+        }
+        return sum;
+    }
+
     public void Add(TimeSpan elapsed)
     {
         counts[Bucket((ulong)Math.Max(elapsed.TotalMicroseconds, 0))]++;

@@ -29,6 +29,15 @@ internal sealed class RequestTally(string site, TimeProvider time)
         }
     }
 
+    /// <inheritdoc cref="TurnSight.Resume"/>
+    public void Resume(bool wasFailing)
+    {
+        lock (gate)
+        {
+            turns.Resume(wasFailing);
+        }
+    }
+
     /// <summary>Takes what was counted. The histogram is the caller's until the next call.</summary>
     public (RequestCounts Counts, LatencyHistogram Latencies, LastErrors LastErrors) Close()
     {

@@ -37,13 +37,26 @@ internal static class RunMachine
         _ => (state, null),
     };
 
-    private static RunState Step(RunState state, RunInput.Turned turned) => state.Run is { } run
-        ? state with { Run = run.With(turned.Site, marks => Noted(marks, turned)) }
-        : state with
+    private static RunState Step(RunState state, RunInput.Turned turned)
+    {
+        if (state.Run is { } run)
         {
-            Failing = turned.Status < 500 ? state.Failing.Remove(turned.Site)
-                : state.Failing.ContainsKey(turned.Site) ? state.Failing : state.Failing.Add(turned.Site, turned),
-        };
+            return state with { Run = Noted(run, turned) };
+        }
+
+        // After a restart, attendees may be served before the stored run continues.
+        if (state.Interrupted is { } interrupted)
+        {
+            state = state with { Interrupted = interrupted with { Run = Noted(interrupted.Run, turned) } };
+        }
+        if (turned.Status < 500)
+        {
+            return state with { Failing = state.Failing.Remove(turned.Site) };
+        }
+        return state.Failing.ContainsKey(turned.Site) ? state : state with { Failing = state.Failing.Add(turned.Site, turned) };
+    }
+
+    private static Run Noted(Run run, RunInput.Turned turned) => run.With(turned.Site, marks => Noted(marks, turned));
 
     private static SiteMarks Noted(SiteMarks marks, RunInput.Turned turned) => turned.Status >= 500
         ? marks.Failed(turned.At, turned.Status)
@@ -115,7 +128,9 @@ internal static class RunMachine
         foreach (var cluster in looked.Clusters)
         {
             var symptom = cluster.OpenIncident is null ? null : Projections.SymptomOf(cluster.Facts);
-            if (symptom is not null || run.Sites.ContainsKey(cluster.Facts.Name))
+            // A database that was repaired before a restart has not failed again while DemoApp starts.
+            var isKnown = cluster.HasBeenHealthy || cluster.OpenIncident is not null || cluster.Facts.IsDatabaseServing;
+            if (symptom is not null || (isKnown && run.Sites.ContainsKey(cluster.Facts.Name)))
             {
                 run = run.With(cluster.Facts.Name, marks => marks.See(symptom, cluster.Facts.IsDatabaseServing, looked.At));
             }

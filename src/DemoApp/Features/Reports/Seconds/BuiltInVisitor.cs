@@ -15,7 +15,7 @@ internal sealed class BuiltInVisitor(
     private static readonly TimeSpan StartupGrace = TimeSpan.FromSeconds(30);
 
     private readonly ErrorBoundary boundary = new(logger);
-    private readonly long startedAt = time.GetTimestamp();
+    private readonly long?[] firstResultAt = new long?[sites.All.Length];
     private readonly Task<Visit>?[] pending = new Task<Visit>?[sites.All.Length];
     private readonly Visit[] latest = new Visit[sites.All.Length];
 
@@ -25,10 +25,16 @@ internal sealed class BuiltInVisitor(
     /// </summary>
     public Visit Next(int site, CancellationToken cancellationToken)
     {
-        if (pending[site] is { IsCompletedSuccessfully: true } done
-            && (done.Result.Status is StatusCodes.Status200OK || !IsStarting(site)))
+        if (pending[site] is { IsCompletedSuccessfully: true, Result: var visit })
         {
-            latest[site] = done.Result;
+            if (visit.Status is not null)
+            {
+                firstResultAt[site] ??= time.GetTimestamp();
+            }
+            if (visit.Status is StatusCodes.Status200OK || !IsStarting(site))
+            {
+                latest[site] = visit;
+            }
         }
         if (pending[site] is null or { IsCompleted: true })
         {
@@ -38,8 +44,13 @@ internal sealed class BuiltInVisitor(
     }
 
     /// <summary>Errors before a site's first success are part of starting up, unless they last or the site is in a known outage.</summary>
-    private bool IsStarting(int site) => latest[site] == default && time.GetElapsedTime(startedAt) < StartupGrace
-        && runs.Current?.Run.Sites.ContainsKey(sites.All[site].Config.Name) != true;
+    private bool IsStarting(int site)
+    {
+        var isInRun = runs.Current?.Run.Sites.ContainsKey(sites.All[site].Config.Name) == true;
+        // The grace begins with the first result, because a slow start may take longer than that to produce one.
+        var isInGrace = firstResultAt[site] is not { } first || time.GetElapsedTime(first) < StartupGrace;
+        return latest[site] == default && isInGrace && !isInRun;
+    }
 
     private async Task<Visit> VisitAsync(TestdbSite site, CancellationToken cancellationToken)
     {

@@ -1,3 +1,4 @@
+using DemoApp.Features.Audience;
 using DemoApp.Features.Reports.Figures;
 
 namespace DemoApp.Features.Reports.Storage;
@@ -11,6 +12,9 @@ internal sealed record ReplicaRecord(
     public static readonly TimeSpan Heartbeat = TimeSpan.FromSeconds(4);
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
+
+    /// <summary>Its attendees. Version 0.11 does not share them.</summary>
+    public AudienceShare Audience { get; init; } = AudienceShare.Empty;
 
     public bool IsAliveAt(DateTimeOffset time) => time < (HasStopped ? At : At + Timeout);
 }

@@ -39,14 +39,15 @@ internal sealed class ReplicaRegistry(
     public async Task PublishAsync(IReadOnlyList<RunShare> runs, bool hasStopped, CancellationToken ct)
     {
         var (now, peers) = (time.GetUtcNow(), ReadPeers());
-        audience.Replicas = 1 + peers.Count(peer => peer.IsAliveAt(now));
+        audience.Peers = [.. peers.Where(peer => peer.IsAliveAt(now)).Select(peer => peer.Audience)];
         var hasNews = hasStopped || !runs.Select(Milestones).SequenceEqual(own.Runs.Select(Milestones));
         if (!hasNews && (now - own.At).Duration() < ReplicaRecord.Heartbeat)
         {
             return;
         }
 
-        var next = own with { At = now, HasStopped = hasStopped, Runs = runs };
+        var attendees = hasStopped ? AudienceShare.Empty : audience.CreateShare();
+        var next = own with { At = now, HasStopped = hasStopped, Runs = runs, Audience = attendees };
         await records.PutAsync(own.Name, "replica", [new(Key, JsonSerializer.Serialize(next, LiveMessage.Options))], ct);
         own = next;
         foreach (var gone in peers.Where(peer => now - peer.At > Retention))

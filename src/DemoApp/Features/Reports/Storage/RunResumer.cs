@@ -129,6 +129,12 @@ internal sealed class RunResumer(
         }
 
         seconds.Restore(stored.At.Select((at, i) => new Second(at, [.. stored.Sites.Select(site => site.Row(i))])));
+        foreach (var tally in tallies.All)
+        {
+            var response = report.Events.LastOrDefault(change => change.Kind == EventKind.Attendees && change.Cluster == tally.Site);
+            tally.Resume(wasFailing: response is { Value: not "200" });
+        }
+
         var marks = report.Sites.Where(site => site.Times.BrokenAt is not null)
             .ToImmutableSortedDictionary(site => site.Site, site => site.Times);
         var run = new Run(report.Id, report.BeganAt, report.Cause, report.By, FirstEvent: 0, marks)

@@ -52,19 +52,7 @@ internal sealed class SharedRun
         }
 
         var incomplete = peers.Count(peer => peer.Share?.EndedAt is null && (report.EndedAt is not null || !peer.Replica.IsAliveAt(now)));
-        return RunShare.Merge(WithHandover(report), Shares) with { Id = Id, Replicas = new(peers.Length + 1, incomplete) };
-    }
-
-    /// <summary>A replica that continues a stored run notes a restart. In a rolling update, another one was counting meanwhile.</summary>
-    private Report WithHandover(Report report)
-    {
-        var restart = report.Events.LastOrDefault(change => change is { Kind: EventKind.Reach, Cluster: null });
-        if (restart is null || !peers.Any(peer => IsOlder(peer.Replica) && peer.Replica.At > self.StartedAt))
-        {
-            return report;
-        }
-        var handover = restart with { Text = "A new replica continued this report; a few events may be missing" };
-        return report with { Events = report.Events.Replace(restart, handover) };
+        return RunShare.Merge(report, Shares) with { Id = Id, Replicas = new(peers.Length + 1, incomplete) };
     }
 
     private bool IsOlder(ReplicaRecord other) => (other.StartedAt, other.Name).CompareTo((self.StartedAt, self.Name)) < 0;

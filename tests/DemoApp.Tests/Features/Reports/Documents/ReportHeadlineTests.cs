@@ -1,7 +1,6 @@
 using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Model;
-using DemoApp.Redis;
 using Xunit;
 
 namespace DemoApp.Tests.Features.Reports.Documents;
@@ -57,37 +56,8 @@ public sealed class ReportHeadlineTests
     [Theory]
     [InlineData(0, 0, "no acknowledged write was lost")]
     [InlineData(2, 0, "2 acknowledged writes were still missing")]
-    [InlineData(2, 1, "1 acknowledged write was lost")]
+    [InlineData(2, 1, "1 acknowledged write was lost, and 2 more were still missing")]
     public void Sentence_ClaimsNoLossOnlyIfEveryWriteWasFound(int missing, int lost, string writes) => Assert.EndsWith(
         $"; {writes}.", ReportHeadline.Sentence(Samples.Visited("500 ok") with { Writes = new(9, missing, 0, lost) }),
         StringComparison.Ordinal);
-
-    [Fact]
-    public void Visitor_AcrossARestart_CountsTheGapAndFindsTheFailover() => Assert.Equal(
-        new VisitorReport(21, 21, IsFailing: false),
-        VisitorReport.From(
-        [
-            (100, new Visit(500, null, TestdbStatus.Refused)), (119, default), (120, new Visit(504, null, TestdbStatus.Silent)),
-            (121, new Visit(200, 1, TestdbStatus.Silent)),
-        ], DateTimeOffset.FromUnixTimeSeconds(100), null));
-
-    [Fact]
-    public void Visitor_ThatFailedInEverySecondOfARun_IsNotDownForLongerThanTheRun()
-    {
-        var visits = Enumerable.Range(100, 6).Select(at => ((long)at, new Visit(504, null, TestdbStatus.Silent)));
-        var began = DateTimeOffset.FromUnixTimeMilliseconds(100_400);
-        Assert.Equal(5, VisitorReport.From(visits, began, began.AddSeconds(5.32))!.Downtime);
-    }
-
-    [Fact]
-    public void Report_AcrossARestart_HasTheEventsAndWritesOfBothParts()
-    {
-        var earlier = Samples.Report(events: Samples.Event("before")) with { Writes = new(3, 1, 0, 0) };
-        var after = Samples.Event("after") with { At = Samples.Began.AddSeconds(70) };
-        var joined = ReportBuilder.Join(
-            earlier, Samples.Report(events: [Samples.Event("before"), after]) with { Writes = new(4, 0, 1, 0) });
-
-        Assert.Equal(["1 before", "2 DemoApp", "3 after"], joined.Events.Select(e => $"{e.Sequence} {e.Text.Split(' ')[0]}"));
-        Assert.Equal(new(7, 0, 1, 0) { Uncounted = 0 }, joined.Writes);
-    }
 }

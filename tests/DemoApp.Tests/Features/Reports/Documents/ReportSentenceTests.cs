@@ -12,10 +12,10 @@ public sealed class ReportSentenceTests
     [InlineData(true, 1, 0, 9, "1 acknowledged write is still missing.")]
     [InlineData(false, 1, 0, 9, "1 acknowledged write was still missing.")]
     [InlineData(true, 2, 0, 9, "2 acknowledged writes are still missing.")]
-    [InlineData(false, 1, 2, 9, "2 acknowledged writes were lost.")]
+    [InlineData(false, 1, 2, 9, "2 acknowledged writes were lost, and 1 more was still missing.")]
     [InlineData(true, 0, 0, 0, "the acknowledged writes have not been checked yet.")]
     [InlineData(true, 0, 0, 6, "no acknowledged write has been lost so far.")]
-    [InlineData(false, 0, 0, 6, "no acknowledged write was lost. 3 writes were not checked.")]
+    [InlineData(false, 0, 0, 6, "no acknowledged write was lost. 6 of 9 writes were checked.")]
     public void Sentence_SaysWhatBecameOfTheWrites(bool isRunning, int missing, int lost, int checkedWrites, string ending)
     {
         var ended = Samples.Visited("500 ok") with { Writes = new(9, missing, 0, lost), WriteCoverage = new(9, checkedWrites) };
@@ -89,21 +89,22 @@ public sealed class ReportSentenceTests
     {
         var report = Samples.Visited("500 ok") with { Writes = new(5, 0, 0, 0) { Total = 8, Uncounted = 2 } };
 
-        Assert.EndsWith("attendees' cookies show 2 more as missing.", ReportHeadline.Sentence(report), StringComparison.Ordinal);
+        Assert.EndsWith("; 2 acknowledged writes were still missing.", ReportHeadline.Sentence(report), StringComparison.Ordinal);
         Assert.Equal(
-            "acknowledged 5; missing at the end 0; arrived late 0; lost 0; also missing, according to cookies 2; acknowledged earlier 3",
+            "acknowledged 5; missing at the end 0; arrived late 0; lost 0; also missing, from before DemoApp's start 2; "
+                + "acknowledged earlier 3",
             DescribeWrites(report));
     }
 
     [Theory]
-    [InlineData(1, 0)]
-    [InlineData(0, 1)]
-    public void Writes_ThatWereMissingOrLate_AreCountedWithoutACheck(int missing, int late)
+    [InlineData(1, 0, "0")]
+    [InlineData(0, 1, "not seen")]
+    public void Writes_ThatWereMissingOrLate_AreCountedWithoutACheck(int missing, int late, string lost)
     {
         var report = Samples.Report() with { Writes = new(5, missing, late, 0), WriteCoverage = new(5, Checked: 0) };
 
         Assert.Equal(
-            $"acknowledged 5; missing at the end {missing}; arrived late {late}; lost not seen; not checked 5", DescribeWrites(report));
+            $"acknowledged 5; missing at the end {missing}; arrived late {late}; lost {lost}; not checked 5", DescribeWrites(report));
     }
 
     private static string DescribeWrites(Report report) =>

@@ -11,38 +11,6 @@ public sealed class ReportUpdateTests
 {
     private static readonly DateTimeOffset Began = Samples.Began;
 
-    [Fact]
-    public void Join_AddsTheWrites_AndCountsNoLostWriteTwice()
-    {
-        var earlier = Samples.Report() with { Writes = new(3, 2, 1, 1) { Total = 3 } };
-        var later = Samples.Report() with { Writes = new(4, 1, 0, 2) { Total = 5, Uncounted = 3 } };
-
-        Assert.Equal(new WritesReport(7, 1, 1, 3) { Total = 8, Uncounted = 2 }, ReportBuilder.Join(earlier, later).Writes);
-    }
-
-    [Fact]
-    public void Join_KeepsTheWrites_ThatOnlyOnePartHas()
-    {
-        var written = Samples.Report() with { Writes = new(3, 0, 0, 1), WriteCoverage = new(3, Checked: 2) };
-
-        Assert.Equal(written.Writes, ReportBuilder.Join(written, Samples.Report()).Writes);
-        Assert.Equal(written.Writes, ReportBuilder.Join(Samples.Report(), written).Writes);
-        Assert.Equal(written.WriteCoverage, ReportBuilder.Join(Samples.Report(), written).WriteCoverage);
-    }
-
-    [Theory]
-    [InlineData(null, 1.5, 900.0)]
-    [InlineData(7.0, 7.0, 7.0)]
-    public void Join_KeepsTheEarlierLatencies_OnlyIfThereAreNoLaterOnes(double? laterMs, double p50, double p99)
-    {
-        var earlier = Samples.Report();
-        var later = earlier with { Sites = [earlier.Sites[0] with { P50Ms = laterMs, P99Ms = laterMs }] };
-        var site = ReportBuilder.Join(earlier, later).Sites[0];
-
-        Assert.Equal<double?>(p50, site.P50Ms);
-        Assert.Equal<double?>(p99, site.P99Ms);
-    }
-
     [Theory]
     [InlineData(1, 1, 1, false)]
     [InlineData(0, 0, 0, false)]

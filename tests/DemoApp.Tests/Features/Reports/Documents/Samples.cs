@@ -52,12 +52,12 @@ internal static class Samples
             new TimelineEvent(0, Began.AddSeconds(word.Index), EventKind.Route, site.Site, "route", TestdbRoute.Group));
         var report = Report() with
         {
-            Sites = [site with { Visitor = VisitorReport.From(visits, Began, null) }],
+            Sites = [site],
             Events = [.. failovers.Concat(databases).OrderBy(change => change.At)],
             Seconds = SecondColumns.Of(
                 [site.Site], [.. visits.Select(second => new Second(second.At, [default(SiteSecond) with { Visit = second.Visit }]))]),
         };
-        return WithFacts(report);
+        return VisitorFigures.AddTo(WithFacts(report));
     }
 
     /// <summary>Lets a test state the clusters as texts.</summary>

@@ -19,7 +19,7 @@ public sealed class WholeFiguresTests
         Assert.Equal(
             new HeadlineFigures(
                 "demo-clustera", ShopDowntimeSeconds: 34, DatabaseDowntimeSeconds: 34.188, NoPodReadySeconds: 10.612,
-                PodsBackSeconds: 8.855, WritesLost: 7),
+                PodsBackSeconds: 8.855, WritesLost: 10),
             ReportFigures.Measure(report));
     }
 

@@ -24,7 +24,7 @@ public sealed class WriteCoverageTests(RunningApplication program) : IClassFixtu
     [Theory]
     [InlineData("", 6, null, "the earlier writes were not checked, because no client asked again.")]
     [InlineData("anna ben", 4, null, "the acknowledged writes were not checked, because no client asked again.")]
-    [InlineData("anna", 6, 0L, "no acknowledged write was lost. 1 write was not checked.")]
+    [InlineData("anna", 6, 0L, "no acknowledged write was lost. 2 of 3 writes were checked.")]
     [InlineData("anna ben", 6, 0L, "no acknowledged write was lost.")]
     public void Write_IsChecked_WhenItsClientAsksAgainAfterTheDatabaseHasStopped(string clients, int second, long? lost, string sentence)
     {
@@ -59,13 +59,13 @@ public sealed class WriteCoverageTests(RunningApplication program) : IClassFixtu
         using var client = new HttpClient { BaseAddress = program.Address };
         var cart = new Uri("/api/v1/sites/demo-clustera/cart", UriKind.Relative);
         using var filled = await client.PostAsJsonAsync(cart, new { product = "mug", quantity = 2 }, Ct);
-        Assert.Equal(0, audience.CountChecked(since: default));
+        Assert.Equal(0, audience.CountChecked(since: default).Total);
 
         await client.GetStringAsync(new Uri("/?framed", UriKind.Relative), Ct);
-        Assert.Equal(0, audience.CountChecked(since: default));
+        Assert.Equal(0, audience.CountChecked(since: default).Total);
 
         await client.GetStringAsync(new Uri("/", UriKind.Relative), Ct);
-        Assert.Equal(3, audience.CountChecked(since: default));
+        Assert.Equal(3, audience.CountChecked(since: default).Total);
     }
 
     [Fact]
@@ -76,7 +76,8 @@ public sealed class WriteCoverageTests(RunningApplication program) : IClassFixtu
         Assert.Equal(
             [
                 "writes,,,,acknowledged,2,", "writes,,,,not here at the end,not seen,", "writes,,,,came late,not seen,",
-                "writes,,,,lost,not seen,", "writes,,,,unchecked,3,", "headline,,,demo-clustera,writesLost,,",
+                "writes,,,,lost,not seen,", "writes,,,,unchecked,3,", "writes,,,,acknowledged earlier,1,",
+                "headline,,,demo-clustera,writesLost,,",
             ],
             CsvReport.Of(report).Split("\r\n").Where(row => row.Contains("writes", StringComparison.Ordinal)));
         Assert.Contains(
@@ -84,13 +85,26 @@ public sealed class WriteCoverageTests(RunningApplication program) : IClassFixtu
         Assert.Contains("<dd class=\"figure soft\">not checked</dd>", await Samples.HtmlAsync(report), StringComparison.Ordinal);
     }
 
-    [Fact]
-    public void Writes_FromBeforeARestart_StayUnchecked_UntilTheirClientAsks()
+    [Theory]
+    [InlineData(0, 0, 0, 0, "Acknowledged writes lost | attendees' writes, at the end of the run; 9 of 12 checked | 0")]
+    [InlineData(0, 5, 0, 5, "Acknowledged writes lost or missing | 0 lost, 5 still missing; 9 of 12 checked | 5")]
+    [InlineData(1, 2, 4, 7, "Acknowledged writes lost or missing | 1 lost, 6 still missing; 9 of 12 checked | 7")]
+    [InlineData(3, 0, 0, 3, "Acknowledged writes lost | attendees' writes, at the end of the run; 9 of 12 checked | 3")]
+    public void Headline_CountsEveryWriteThatIsNotThere_AndTheFormatsTellThemApart(
+        int lost, int notHere, int uncounted, long writesLost, string figure)
     {
-        var earlier = Samples.Report() with { WriteCoverage = new(5, Checked: 0) };
+        var report = Samples.Visited("500 ok") with
+        {
+            Writes = new(12, notHere, 0, lost) { Total = 12, Uncounted = uncounted },
+            WriteCoverage = new(12, Checked: 9),
+        };
 
-        Assert.Equal(new(5, 0), ReportBuilder.Join(earlier, Samples.Report()).WriteCoverage);
-        Assert.Equal(new(6, 4), ReportBuilder.Join(earlier, Samples.Report() with { WriteCoverage = new(1, Checked: 4) }).WriteCoverage);
+        var csv = CsvReport.Of(report).Split("\r\n");
+        Assert.Equal(writesLost, ReportFigures.Measure(report)!.WritesLost);
+        Assert.Contains($"headline,,,demo-clustera,writesLost,{writesLost},", csv);
+        Assert.Contains($"writes,,,,lost,{lost},", csv);
+        Assert.Contains($"writes,,,,not here at the end,{notHere},", csv);
+        Assert.Contains($"| {figure} |", MarkdownReport.Of(report), StringComparison.Ordinal);
     }
 
     private T Create<T>(params object[] arguments) => ActivatorUtilities.CreateInstance<T>(program.Services, arguments);

@@ -196,6 +196,13 @@ public sealed class RunMachineTests
             + "  a: not seen, 12.0 s (testdb Silent), not seen, 20.0 s, not seen\n",
         RunPlay.Play("0 restart continue a\n12 see a!silent,left-broken b\n20 see a b\n22 see a b"));
 
+    [Fact]
+    public void Responses_BeforeAnInterruptedRunContinues_BelongToIt() => Assert.Contains(
+        "  a: 9.00 s (500), 12.0 s (testdb Silent), 2.00 s (via group), 20.0 s, 2.00 s\n",
+        RunPlay.Play(
+            "0 restart continue a\n9 turn a 500 testdb\n11 turn a 200 group\n12 see a!silent,left-broken b\n20 see a b\n22 see a b"),
+        StringComparison.Ordinal);
+
     [Theory]
     [InlineData("10 see a!refused b\n11 see a b\n13 see a b\n20 see a b")]
     [InlineData("10 see a b!refused\n20 see a b!refused")]

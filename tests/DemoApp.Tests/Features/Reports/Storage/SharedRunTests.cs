@@ -58,7 +58,6 @@ public sealed class SharedRunTests
         WriteLedger second = new(7, [new("anna a", 7, Issued: 10, missingAtLast, Lost: missingAtLast, Late: 0)]);
 
         Assert.Equal(new(10, 0, 0, lost), WriteLedger.Count(first.ToShared(), second.ToShared()));
-        Assert.DoesNotContain("anna", first.ToShared().Entries[0].Key, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -74,8 +73,7 @@ public sealed class SharedRunTests
 
         Assert.Equal((2, uncounted), (report.Writes!.Lost, report.Writes.Uncounted!.Value));
         Assert.Null(report.Replicas);
-        Assert.Equal(uncounted > 0, ReportHeadline.Sentence(report).Contains("cookies show 5 more", StringComparison.Ordinal));
-        Assert.Equal(0, ReportBuilder.Join(report with { Writes = new(5, 0, 0, Lost: 5) }, report).Writes!.Uncounted);
+        Assert.Equal(2 + uncounted, report.WritesLost);
     }
 
     [Fact]
@@ -96,16 +94,13 @@ public sealed class SharedRunTests
         Assert.Equal(lost, RunShare.Merge(Samples.Report("a"), shares).WritesLost);
     }
 
-    [Theory]
-    [InlineData(25, true)]
-    [InlineData(35, false)]
-    public void Report_ContinuedByANewReplica_SaysThatNothingWasRecordedOnlyIfNoneRan(int oldStopped, bool hasGap)
+    [Fact]
+    public void Writes_ThatTwoReplicasChecked_CountOnce()
     {
-        var run = new SharedRun(Self with { StartedAt = At(30) }, Own, [new("old", At(-200), At(oldStopped), true, [Own])], At(63));
+        var first = Own with { Writes = new(20, []), WritesChecked = 7, ChecksByKey = new Dictionary<string, long> { ["anna"] = 4 } };
+        var second = Own with { WritesChecked = 5, ChecksByKey = new Dictionary<string, long> { ["anna"] = 5 } };
 
-        var report = run.Merge(ReportBuilder.Join(Samples.Report("a"), Samples.Report("a")));
-
-        Assert.Equal(hasGap, Assert.Single(report.Events).Text.Contains("nothing was recorded", StringComparison.Ordinal));
+        Assert.Equal(new(20, Checked: 8), RunShare.Merge(Samples.Report("a"), [first, second]).WriteCoverage);
     }
 
     [Theory]
@@ -169,6 +164,7 @@ public sealed class SharedRunTests
     [InlineData("\"runs\":[", "\"later\":1,\"runs\":[", true)]
     [InlineData("\"runs\":[", "\"runs\":[null,", false)]
     [InlineData("\"self\"", "\"other\"", false)]
+    [InlineData("\"audience\"", "\"gone\"", true)]
     [InlineData("\"marks\"", "\"gone\"", false)]
     [InlineData("\"entries\"", "\"gone\"", false)]
     [InlineData("}", "", false)]

@@ -1,0 +1,69 @@
+using System.Text.Json;
+using DemoApp.Features.Audience;
+using DemoApp.Features.Live;
+using DemoApp.Platform.Files;
+using Xunit;
+
+namespace DemoApp.Tests.Features.Audience;
+
+public sealed class AudienceViewTests
+{
+    private static readonly string[] Sites = ["a", "b"];
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    public void Room_WhoseRequestsGoToAnyReplica_CountsAsOnOneReplica(int seed)
+    {
+        var random = new Random(seed);
+        var single = CreateRoster();
+        AttendeeRoster[] replicas = [CreateRoster(), CreateRoster(), CreateRoster()];
+        for (var number = 1; number <= 60; number++)
+        {
+            var (id, site, outcome) = ($"phone-{random.Next(20)}", Sites[random.Next(2)], (Outcome)random.Next(4));
+            foreach (var roster in new[] { single, replicas[random.Next(replicas.Length)] })
+            {
+                roster.Meet(id).Answered(outcome, site, DateTimeOffset.UnixEpoch.AddSeconds(number));
+                roster.Acknowledge(roster.Meet(id), site, number);
+            }
+        }
+
+        var expected = View(single).Room;
+        Assert.All(replicas, replica =>
+        {
+            var view = View(replica);
+            view.Peers = [.. replicas.Except([replica]).Select(peer => Transfer(View(peer).CreateShare()))];
+            var room = view.Room;
+            Assert.Equal((expected.Attendees, expected.Outcomes, expected.Writes), (room.Attendees, room.Outcomes, room.Writes));
+            Assert.Equal<SiteOutcomes>(expected.Sites, room.Sites);
+            Assert.Equal<AttendeeOutcome>(expected.Latest, room.Latest);
+            Assert.Equal(replica.All().Count, view.Current.Attendees);
+        });
+    }
+
+    [Fact]
+    public void Share_OfALargeRoom_HasTheLatest2000Attendees_AndNoCookie()
+    {
+        var roster = CreateRoster();
+        for (var number = 1; number <= 2001; number++)
+        {
+            var attendee = roster.Meet($"phone-{number}");
+            attendee.Answered(Outcome.Ok, "a", DateTimeOffset.UnixEpoch.AddSeconds(number));
+            roster.Acknowledge(attendee, "a", 1);
+        }
+
+        var share = View(roster).CreateShare();
+
+        var seconds = share.ListAttendees().Select(attendee => attendee.Last.At.ToUnixTimeSeconds()).ToArray();
+        Assert.Equal((2000, 2, 2001), (seconds.Length, seconds.Min(), share.Writes.Acknowledged));
+        Assert.DoesNotContain("phone", JsonSerializer.Serialize(share, LiveMessage.Options), StringComparison.Ordinal);
+    }
+
+    private static AttendeeRoster CreateRoster() => new(new(), TimeProvider.System);
+
+    private static AudienceView View(AttendeeRoster roster) => new(roster, TimeProvider.System);
+
+    private static AudienceShare Transfer(AudienceShare share) =>
+        new StoredJson(LiveMessage.Options).Read<AudienceShare>(JsonSerializer.Serialize(share, LiveMessage.Options));
+}
