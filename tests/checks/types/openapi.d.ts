@@ -1383,6 +1383,7 @@ export interface components {
             operations: components["schemas"]["OperationReport"][];
             outageAtStart?: (components["schemas"]["OutageStatus"] | (never | null)) | null;
             replicas?: (components["schemas"]["ReplicasReport"] | (never | null)) | null;
+            restarts?: number;
             seconds: components["schemas"]["SecondColumns"];
             sites: components["schemas"]["SiteReport"][];
             start: components["schemas"]["ClusterStart"][];
