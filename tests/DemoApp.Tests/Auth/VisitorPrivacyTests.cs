@@ -47,7 +47,8 @@ public sealed class VisitorPrivacyTests
         using HttpClient visitor = program.Client(), presenter = program.Client(presenter: true), inLab = lab.Client();
         await Until.SeenAsync("the pods", () => presenter.GetStringAsync("/api/v1/clusters/demo-clustera", Ct), IsHealthy);
         await Until.SeenAsync("the other pod in the lab", () => inLab.GetStringAsync("/api/v1/clusters", Ct), HasOtherPod);
-        using var started = await presenter.PostAsJsonAsync("/api/v1/operations", new { kind = "killPods", cluster = "demo-clustera" }, Ct);
+        var kill = new { kind = "killPods", cluster = "demo-clustera", pods = 1 };
+        using var started = await presenter.PostAsJsonAsync("/api/v1/operations", kill, Ct);
         Assert.True(started.StatusCode == HttpStatusCode.Accepted, await started.Content.ReadAsStringAsync(Ct));
         await Until.SeenAsync("a report", () => ReadAsync(visitor, "/api/v1/report"), HasOperatorPod);
 
@@ -64,6 +65,8 @@ public sealed class VisitorPrivacyTests
 
         Assert.All(withCommands, text => Assert.Contains("kubectl --context CONTEXT -n redis", text, StringComparison.Ordinal));
         Assert.All(read, text => Assert.DoesNotMatch($"{Account}|{OtherPod}", text));
+        Assert.EndsWith("</html>", (await ReadAsync(visitor, "/report")).TrimEnd(), StringComparison.Ordinal);
+        Assert.Contains("\"status\":404", await ReadAsync(visitor, "/api/v1/nothing"), StringComparison.Ordinal);
         Assert.Contains(Account, await ReadAsync(presenter, "/api/v1/clusters"), StringComparison.Ordinal);
         Assert.Contains(Account, await ReadAsync(presenter, "/api/v1/live/stream?limit=1"), StringComparison.Ordinal);
         Assert.Empty(program.Errors);

@@ -76,14 +76,13 @@ internal static partial class ClusterDiscovery
     }
 
     /// <summary>
-    /// Names the clusters after their recs. If those names collide, it uses the contexts, and as the last resort numbers.
+    /// Names the clusters after their recs. If those names collide, it numbers them, because names are public and contexts are not.
     /// </summary>
     internal static ImmutableArray<ClusterSettings> ChooseNames(ImmutableArray<ClusterSettings> entries)
     {
         Func<ClusterSettings, string>[] schemes =
         [
             entry => ToName(entry.Rec),
-            entry => ToName(entry.Context),
             entry => $"cluster-{ConfigurationPath.GetSectionKey(entry.Section)}",
         ];
         foreach (var scheme in schemes)
@@ -186,11 +185,10 @@ internal static partial class ClusterDiscovery
         return await list(new(api.Calls));
     }
 
-    /// <summary>Keeps the end, because the contexts of EKS and GKE end with the cluster's name.</summary>
+    /// <summary>Keeps the end of a long name, where names that share a prefix differ.</summary>
     private static string ToName(string? text)
     {
-        var lastSegment = (text ?? "").Split('/')[^1];
-        var name = NotInName().Replace(lastSegment.ToLowerInvariant(), "-");
+        var name = NotInName().Replace((text ?? "").ToLowerInvariant(), "-");
         return name[Math.Max(0, name.Length - MaxNameLength)..].Trim('-');
     }
 

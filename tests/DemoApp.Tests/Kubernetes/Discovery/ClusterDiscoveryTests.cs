@@ -62,12 +62,12 @@ public sealed class ClusterDiscoveryTests
     }
 
     [Fact]
-    public void Names_AreValidAndDistinct_ForAnyContexts()
+    public void Names_AreValidAndDistinct_ForAnyRecs()
     {
         var random = new Random(1);
         for (var i = 0; i < 500; i++)
         {
-            var entries = Entries("0:Rec=rec", "1:Rec=rec", $"0:Context={NextContext()}", $"1:Context={NextContext()}");
+            var entries = Entries($"0:Rec={NextName()}", $"1:Rec={NextName()}");
 
             entries = ClusterDiscovery.ChooseNames(entries);
 
@@ -75,13 +75,13 @@ public sealed class ClusterDiscoveryTests
             Assert.NotEqual(entries[0].Name, entries[1].Name);
         }
 
-        string NextContext() => random.GetString("aaaA1-_:/@. ü", random.Next(1, 100));
+        string NextName() => random.GetString("aaaA1-_:/@. ü", random.Next(1, 100));
     }
 
     [Theory]
     [InlineData("other", "rec other")]
-    [InlineData("rec", "east gke-shop-west")]
-    public void Names_ComeFromTheRecs_UnlessThoseCollide(string secondRec, string names)
+    [InlineData("rec", "cluster-0 cluster-1")]
+    public void Names_ComeFromTheRecs_AndNeverFromTheContexts(string secondRec, string names)
     {
         var entries = Entries("0:Rec=rec", $"1:Rec={secondRec}", "0:Context=arn:aws:eks:eu:1:cluster/East", "1:Context=gke_shop_west");
 
