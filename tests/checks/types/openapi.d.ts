@@ -1930,6 +1930,14 @@ export interface operations {
                     "application/json": components["schemas"]["SetupReport"];
                 };
             };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -2064,6 +2072,14 @@ export interface operations {
                     "application/json": components["schemas"]["DrillView"];
                 };
             };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -2105,6 +2121,14 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["DrillView"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
                 };
             };
             403: {
@@ -2248,6 +2272,14 @@ export interface operations {
                     "application/json": components["schemas"]["FindingsView"];
                 };
             };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -2324,6 +2356,14 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["LessonsView"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
                 };
             };
             401: {
@@ -2476,6 +2516,14 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["LessonsView"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
                 };
             };
             401: {
@@ -2826,6 +2874,14 @@ export interface operations {
                     "application/json": components["schemas"]["OperationView"];
                 };
             };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -2886,7 +2942,9 @@ export interface operations {
     };
     postOperationsNext: {
         parameters: {
-            query?: never;
+            query?: {
+                act?: string;
+            };
             header?: never;
             path: {
                 id: string;
@@ -2901,6 +2959,14 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["OperationView"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
                 };
             };
             401: {
@@ -2980,6 +3046,14 @@ export interface operations {
                     "application/json": components["schemas"]["OperationView"];
                 };
             };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -3055,6 +3129,14 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["OperationView"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
                 };
             };
             401: {
@@ -3300,6 +3382,14 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["OperationPlan"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
                 };
             };
             401: {
@@ -3584,6 +3674,14 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["OperationStopAnswer"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
                 };
             };
             401: {
@@ -4046,6 +4144,14 @@ export interface operations {
                     "application/json": components["schemas"]["StrategiesView"];
                 };
             };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -4089,6 +4195,14 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["StrategiesView"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
                 };
             };
             401: {
