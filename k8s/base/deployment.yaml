@@ -63,6 +63,11 @@ spec:
             secretKeyRef:
               name: demoapp-presenter
               key: cookie-key
+        # The pages name it in the kubectl lines that are about this Deployment.
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         # The image sets this too, and each start would warn that Urls overrides it.
         - name: ASPNETCORE_HTTP_PORTS
           value: ""

@@ -8,10 +8,11 @@ spec:
   - name: demo
   hostnames: [demoapp.example]
   rules:
-  # The live feed has no end of its own: no limit on how long an answer may take.
+  # The live feed and kubectl's watches never end, and a call with "Prefer: wait" may take an hour, so these get no timeout.
   - matches:
     - path: {type: PathPrefix, value: /hubs/live}
-    - path: {type: PathPrefix, value: /api/v1/live}
+    - path: {type: PathPrefix, value: /api/v1}
+    - path: {type: PathPrefix, value: /k8s}
     timeouts: {request: 0s, backendRequest: 0s}
     backendRefs:
     - {name: demoapp, port: 80}

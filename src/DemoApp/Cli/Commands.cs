@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.CommandLine.Help;
 using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
+using DemoApp.Cli.Teams;
 using DemoApp.Platform;
 using DemoApp.Platform.Files;
 using DemoApp.Platform.Settings;
@@ -40,15 +41,15 @@ internal static class Commands
         var help = new HelpOption("--help", "-h", "-?", "/?") { Action = new HelpAction(folders) };
         var unknownCommand = new Argument<string[]>("command");
         var root = new Command("demoapp") { room, force, list, help, version, unknownCommand };
-        var flags = new TargetFlags();
-        Array.ForEach(flags.Options, root.Add);
+        var (flags, teams) = (new TargetFlags(), new TeamFlags());
+        Array.ForEach<Option>([.. flags.Options, .. teams.Options], root.Add);
         var arguments = Arguments.Split(args, root.Options, settings);
 
         var check = new Command("check");
         check.SetAction((_, _) => ServeAsync(new(folders, arguments.Settings, Room: false) { IsCheck = true }));
         var drill = new DrillCommand(
             list, (result, options) => ServeAsync(new(folders, arguments.Settings, result.GetValue(room)) { Drill = options }));
-        var manifests = new ManifestsCommand(force, hasSettings: () => arguments.Settings.Count > 0);
+        var manifests = new ManifestsCommand(force, teams, hasSettings: () => arguments.Settings.Count > 0);
         var versionCommand = new Command("version") { TreatUnmatchedTokensAsErrors = false };
         versionCommand.SetAction(PrintVersion);
         root.Add(check);
@@ -75,6 +76,7 @@ internal static class Commands
 
         var command = parsed.CommandResult.Command;
         AllowOnlyWith(force, manifests);
+        Array.ForEach(teams.Options, flag => AllowOnlyWith(flag, manifests));
         AllowOnlyWith(list, drill);
         if (DescribeUnknownCommand(root, arguments.Words, parsed, unknownCommand) is { } commandError)
         {
@@ -93,9 +95,9 @@ internal static class Commands
             return Environment.ExitCode;
         }
 
-        void AllowOnlyWith(Option<bool> option, Command owner)
+        void AllowOnlyWith(Option option, Command owner)
         {
-            if (parsed.GetValue(option) && command != owner)
+            if (parsed.GetResult(option) is { Implicit: false } && command != owner)
             {
                 arguments.Errors.Add($"{option.Name} only works with the {owner.Name} command.");
             }

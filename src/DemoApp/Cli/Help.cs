@@ -45,6 +45,7 @@ internal static class Help
 
     private const string Manifests = """
         Usage: demoapp manifests [DIR] [--force]
+               demoapp manifests [DIR] --teams N --image IMAGE [--gateway G --domain D]
 
         Writes DemoApp's Kubernetes manifests to a folder: overlays that deploy DemoApp,
         and network faults to try with kubectl apply. It changes no cluster.
@@ -52,8 +53,17 @@ internal static class Help
           DIR       the folder to write to (default: k8s)
           --force   overwrites files that you have changed
 
-        Example
+        For a workshop, it writes a lab and a passcode for each team, and a sheet to
+        hand out. DIR is then "workshop" by default. Teams keep their passcodes.
+
+          --teams N                 the number of teams; each gets a namespace team-N
+          --image IMAGE             DemoApp's image, where the cluster can pull it
+          --gateway NAMESPACE/NAME  a Gateway with HTTPS; without it, teams port-forward
+          --domain DOMAIN           each team gets https://team-N.DOMAIN
+
+        Examples
           demoapp manifests deploy
+          demoapp manifests --teams 10 --image registry.example/demoapp:v1
         """;
 
     /// <param name="topic">A command or "settings". Anything else gets the overview.</param>

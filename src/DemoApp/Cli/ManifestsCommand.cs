@@ -1,16 +1,18 @@
 using System.CommandLine;
+using DemoApp.Cli.Teams;
 using DemoApp.Platform.Files;
+using DemoApp.Platform.Targets;
 
 namespace DemoApp.Cli;
 
-/// <summary><c>demoapp manifests [DIR] [--force]</c> writes the Kubernetes manifests to a folder.</summary>
+/// <summary><c>demoapp manifests</c> writes the Kubernetes manifests to a folder, and with <c>--teams</c> a lab for each team.</summary>
 internal sealed class ManifestsCommand : Command
 {
     public const string CommandName = "manifests";
 
-    /// <param name="force">Belongs to the root command, because it may also come before the command's name.</param>
+    /// <param name="force">Belongs to the root command, because it may also come before the command's name. So do the team flags.</param>
     /// <param name="hasSettings">Whether the command line has settings, which this command does not take.</param>
-    public ManifestsCommand(Option<bool> force, Func<bool> hasSettings)
+    public ManifestsCommand(Option<bool> force, TeamFlags teams, Func<bool> hasSettings)
         : base(CommandName)
     {
         var folders = new Argument<string[]>("DIR");
@@ -20,31 +22,61 @@ internal sealed class ManifestsCommand : Command
             var named = result.GetValue(folders) ?? [];
             if (named.Length > 1 || hasSettings())
             {
-                return result.Fail($"{CommandName} takes one folder and --force. Write: demoapp {CommandName} [DIR] [--force]");
+                return result.Fail($"{CommandName} takes one folder and no settings. See demoapp help {CommandName}.");
             }
-            return Write(result, named.FirstOrDefault() ?? "k8s", result.GetValue(force));
+
+            List<string> errors = [];
+            var plan = teams.Read(result, errors);
+            var folder = named.FirstOrDefault() ?? (plan is null ? "k8s" : "workshop");
+            return errors.Count > 0 ? result.Fail(errors) : Write(result, folder, plan, result.GetValue(force));
         });
     }
 
-    private static int Write(ParseResult result, string folder, bool force)
+    private static int Write(ParseResult result, string folder, WorkshopPlan? plan, bool force)
     {
         try
         {
             folder = Path.GetFullPath(AppFolders.ExpandHome(folder));
-            var changed = ManifestFiles.Write(folder, force);
-            if (changed.Count == 0)
-            {
-                return result.Print($"The manifests are in {folder}");
-            }
-            return result.Fail(
-            [
-                .. changed.Select(file => $"{file} differs from this version's."),
-                "Nothing was written. Choose another folder, or overwrite these files with --force.",
-            ]);
+            return plan is null ? WriteManifests(result, folder, force) : WriteWorkshop(result, folder, plan, force);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
         {
             return result.Fail($"{folder} cannot be written: {e.Message}");
         }
     }
+
+    private static int WriteManifests(ParseResult result, string folder, bool force)
+    {
+        var changed = ManifestFiles.Write(folder, force);
+        return changed.Count > 0 ? RefuseChanged(result, changed) : result.Print($"The manifests are in {folder}");
+    }
+
+    private static int WriteWorkshop(ParseResult result, string folder, WorkshopPlan plan, bool force)
+    {
+        var workshop = new WorkshopFolder(folder);
+        if (workshop.FindObstacle(plan) is { } obstacle)
+        {
+            return result.Fail(obstacle, "Nothing was written.");
+        }
+        if (ManifestFiles.Write(workshop.Manifests, force) is [_, ..] changed)
+        {
+            return RefuseChanged(result, changed);
+        }
+
+        workshop.Write(plan);
+        return result.Print($"""
+            The teams' labs are in {folder}
+
+              Start     {ShellCommand.Of("kubectl", "apply", "-k", folder)}
+              Wait      kubectl wait deployment -A -l app.kubernetes.io/name=demoapp --for=condition=Available --timeout=5m
+              Hand out  {workshop.Sheet}
+              Remove    {ShellCommand.Of("kubectl", "delete", "-k", folder, "--ignore-not-found")}
+            """);
+    }
+
+    private static int RefuseChanged(ParseResult result, IReadOnlyList<string> changed) => result.Fail(
+    [
+        .. changed.Select(file => $"{file} differs from this version's."),
+        "Nothing was written. Choose another folder, or overwrite these files with --force.",
+    ]);
 }

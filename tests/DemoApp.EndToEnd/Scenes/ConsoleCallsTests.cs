@@ -58,7 +58,7 @@ public sealed class ConsoleCallsTests(SceneFixture scenes)
         await using var console = await scenes.OpenAsync("console/empty-room-start");
         await console.Page.EvaluateAsync("""
             () => {
-              const { fetch } = window, body = { startWith: ["--room"], advice: "Change the network first." };
+              const { fetch } = window, body = { startWith: ["--room"], advice: "Change the network first. Then restart with" };
               const response = { ok: true, status: 200, json: async () => body, text: async () => JSON.stringify(body) };
               window.fetch = async (url, options) => (url.includes("/stage/invitation") ? response : fetch(url, options));
             }

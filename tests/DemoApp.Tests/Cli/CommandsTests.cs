@@ -63,8 +63,8 @@ public sealed class CommandsTests
     [InlineData("--forse is neither an option nor a setting. Did you mean --force?", "manifests", "--forse")]
     [InlineData($"'[suggest]' is not a command. {Commands}", "[suggest]")]
     [InlineData("--force only works with the manifests command.", "--version", "--force")]
-    [InlineData("manifests takes one folder and --force. Write: demoapp manifests [DIR] [--force]", "manifests", "a", "b")]
-    [InlineData("manifests takes one folder and --force. Write: demoapp manifests [DIR] [--force]", "manifests", "--Lab:Pace=2")]
+    [InlineData("manifests takes one folder and no settings. See demoapp help manifests.", "manifests", "a", "b")]
+    [InlineData("manifests takes one folder and no settings. See demoapp help manifests.", "manifests", "--Lab:Pace=2")]
     public async Task Command_WithAnError_FailsWithOneLine(string message, params string[] words)
     {
         var run = await CommandRun.RunAsync(words);

@@ -51,7 +51,7 @@ function open({ address }, button, toForm) {
 
 function closed({ address, startWith, advice }) {
   return [el("figcaption", {}, el("strong", {}, "Phones cannot reach this address: ", addressCode(address)),
-    el("p", {}, advice ? `${advice} Then restart with` : "Restart with"),
+    el("p", {}, advice ?? "Restart with"),
     el("ul.stage-settings", {}, ...startWith.map((setting) => el("li", {}, el("code", {}, setting)))))];
 }
 

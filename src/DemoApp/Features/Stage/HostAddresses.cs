@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Net;
+using DemoApp.Platform.Targets;
 
 namespace DemoApp.Features.Stage;
 
@@ -15,6 +16,8 @@ internal sealed record HostAddresses(ImmutableArray<Uri> Listens, ImmutableArray
 
     /// <summary>The addresses in WSL 2's private network, which only Windows can reach. It is empty anywhere else.</summary>
     public ImmutableArray<IPAddress> WslPrivate { get; init; } = [];
+
+    public Placement Placement { get; init; } = new(PlacementKind.Machine);
 
     public Uri Listener => Listens.IsEmpty ? DefaultUrl : Listens[0];
 

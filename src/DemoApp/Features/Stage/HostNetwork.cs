@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
+using DemoApp.Platform.Targets;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
 
@@ -54,7 +55,7 @@ internal static class HostNetwork
 
     private static HostAddresses Machine(IServer server, bool isVisible) => WslNetwork.IsPrivate
         ? new(ListenUrls(server), [], isVisible) { WslPrivate = Addresses() }
-        : new(ListenUrls(server), Addresses(), isVisible);
+        : new(ListenUrls(server), Addresses(), isVisible) { Placement = Placement.Current };
 
     private static ImmutableArray<Uri> ListenUrls(IServer server) =>
     [
@@ -65,7 +66,7 @@ internal static class HostNetwork
     /// <summary>Returns this machine's LAN addresses, the most likely first. A container has none.</summary>
     private static ImmutableArray<IPAddress> Addresses()
     {
-        if (Environment.GetEnvironmentVariable("DOTNET_RUNNING_IN_CONTAINER") is not null)
+        if (Placement.Current.Kind != PlacementKind.Machine)
         {
             return [];
         }

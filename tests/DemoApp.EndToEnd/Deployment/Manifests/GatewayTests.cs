@@ -12,6 +12,7 @@ public sealed class GatewayTests
         var feed = GetSpec(await RenderAsync("gateway"), "HTTPRoute")["rules"]![0]!;
 
         Assert.Contains(feed["matches"]!.AsArray(), match => Rendered.Text(match!["path"]!["value"]) == "/hubs/live");
+        Assert.Contains(feed["matches"]!.AsArray(), match => Rendered.Text(match!["path"]!["value"]) == "/k8s");
         Assert.Equal("0s", Rendered.Text(feed["timeouts"]!["request"]));
         Assert.Equal("0s", Rendered.Text(feed["timeouts"]!["backendRequest"]));
     }

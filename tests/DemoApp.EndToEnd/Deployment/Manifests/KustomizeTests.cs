@@ -12,7 +12,7 @@ public sealed class KustomizeTests
     public static TheoryData<string> Overlays { get; } =
         new(
             "base", "overlays/lab", "overlays/single-cluster", "overlays/two-clusters", "overlays/two-clusters-faults",
-            "overlays/two-clusters-federated", "overlays/workshop");
+            "overlays/two-clusters-federated");
 
     [Theory]
     [MemberData(nameof(Overlays))]

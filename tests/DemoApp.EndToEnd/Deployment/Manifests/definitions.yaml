@@ -23,7 +23,7 @@ spec:
               hostnames: {type: array, items: {type: string}}
               parentRefs:
                 type: array
-                items: {type: object, required: [name], properties: {name: {type: string}}}
+                items: {type: object, required: [name], properties: {name: {type: string}, namespace: {type: string}}}
               rules:
                 type: array
                 items:

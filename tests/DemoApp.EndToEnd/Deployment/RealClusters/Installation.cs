@@ -91,7 +91,8 @@ internal sealed partial class Installation(ControlPlanes clusters)
         var container = pod["containers"]![0]!;
         var fromConfigMap = Find("ConfigMap", $"{container["envFrom"]![0]!["configMapRef"]!["name"]}")["data"]!.AsObject()
             .Select(setting => (setting.Key, Value: $"{setting.Value}"));
-        var fromSecrets = container["env"]!.AsArray().Where(variable => variable!["valueFrom"] is not null).Select(variable =>
+        var variables = container["env"]!.AsArray();
+        var fromSecrets = variables.Where(variable => variable!["valueFrom"]?["secretKeyRef"] is not null).Select(variable =>
         {
             var reference = variable!["valueFrom"]!["secretKeyRef"]!;
             return (Key: $"{variable["name"]}", Value: ReadSecret($"{reference["name"]}", $"{reference["key"]}"));

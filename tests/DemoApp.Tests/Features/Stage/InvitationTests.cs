@@ -1,5 +1,6 @@
 using System.Net;
 using DemoApp.Features.Stage;
+using DemoApp.Platform.Targets;
 using Xunit;
 
 namespace DemoApp.Tests.Features.Stage;
@@ -34,7 +35,19 @@ public sealed class InvitationTests
         var invitation = Invitation.Of(address, isKnown, Wsl(listens));
 
         Assert.Equal(["--room"], invitation.StartWith);
-        Assert.Equal("In WSL 2, first set networkingMode=mirrored in .wslconfig, and run wsl --shutdown.", invitation.Advice);
+        Assert.Equal(
+            "In WSL 2, first set networkingMode=mirrored in .wslconfig, and run wsl --shutdown. Then restart with", invitation.Advice);
+    }
+
+    [Fact]
+    public void Address_OfAPortForwardToAPod_IsToldTheCommandForItsDeployment()
+    {
+        var pod = Machine("http://[::]:8080") with { Own = [], Placement = new(PlacementKind.Pod, "team-2") };
+
+        Assert.Equal(
+            ["kubectl -n team-2 set env deployment/demoapp Stage__Address=PUBLIC-URL"],
+            Invitation.Of("http://localhost:8080/", isKnown: false, pod).StartWith);
+        Assert.Empty(Invitation.Of("https://team-2.example/", isKnown: true, pod).StartWith);
     }
 
     [Fact]

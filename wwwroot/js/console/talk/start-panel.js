@@ -88,7 +88,7 @@ export function createStartPanel() {
 /** @param {Invitation} invitation */
 function phonesHint({ startWith, advice }) {
   if (startWith.length === 0) return "It shows the QR code for the phones.";
-  if (advice) return `Phones cannot join yet. ${advice} Then restart with ${startWith.join(" ")}.`;
+  if (advice) return `Phones cannot join yet. ${advice} ${startWith.join(" ")}.`;
   return `For phones to join, restart with ${startWith.join(" ")}.`;
 }
 

@@ -2,6 +2,7 @@ apiVersion: v1
 kind: ResourceQuota
 metadata:
   name: room
+  namespace: redis
 spec:
   hard:
     pods: "3"

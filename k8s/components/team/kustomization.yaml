@@ -1,8 +1,9 @@
-# Each team's namespace enforces the restricted Pod Security Standard, and has a quota for one lab.
+# Limits a namespace to one lab under the restricted Pod Security Standard. "demoapp manifests --teams" adds it for each team.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:
 - quota.yaml
+- role.yaml
 patches:
 - target:
     kind: Namespace

@@ -1,0 +1,14 @@
+namespace DemoApp.Cli.Teams;
+
+/// <summary>What <c>demoapp manifests --teams</c> was asked for.</summary>
+/// <param name="Gateway">Null if the teams use a port-forward.</param>
+internal sealed record WorkshopPlan(int Teams, string Image, TeamGateway? Gateway);
+
+/// <summary>The Gateway that serves each team below <paramref name="Domain"/>.</summary>
+internal sealed record TeamGateway(string Namespace, string Name, string Domain)
+{
+    public string GetHost(Team team) => $"{team.Name}.{Domain}";
+}
+
+/// <param name="Name">It also names the team's namespace and folder.</param>
+internal sealed record Team(string Name, string Passcode);
