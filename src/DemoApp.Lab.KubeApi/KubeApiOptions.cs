@@ -33,6 +33,12 @@ public sealed record KubeApiOptions
     /// <summary>The bearer token of one who may look at everything but secrets; null: there is none.</summary>
     public string? ViewerToken { get; init; }
 
+    /// <summary>A second token of the administrator, for kubeconfigs on other machines. Null if there is none.</summary>
+    public string? DownloadToken { get; init; }
+
+    /// <summary>A second token of the viewer, for the same kubeconfigs. Null if there is none.</summary>
+    public string? DownloadViewerToken { get; init; }
+
     /// <summary>The key that signs tokens of ServiceAccounts (P-256, PEM); null: one of the server's own, so they end with it.</summary>
     public string? ServiceAccountKey { get; init; }
 

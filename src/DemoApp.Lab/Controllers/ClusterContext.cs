@@ -25,6 +25,9 @@ internal sealed record ClusterContext(
     /// <summary>The cluster began a moment ago with all that its objects say runs, instead of losing sight of it.</summary>
     public bool IsFresh { get; init; }
 
+    /// <summary>The API servers of the lab's other clusters. A RemoteClusterConfiguration leads to no other address.</summary>
+    public IReadOnlyCollection<Uri> RemoteServers { get; init; } = [];
+
     public LabVariant Variant { get; init; } = new();
 
     public Task Wait(TimeSpan wait, CancellationToken cancellationToken) => Task.Delay(Pace.Of(wait), Time, cancellationToken);

@@ -12,25 +12,35 @@ internal static class KubeconfigFile
     private const string Presenter = "presenter";
     private const string Viewer = "viewer";
 
-    public static string Compose(LabAuthority authority, IReadOnlyList<LabClusterAddress> clusters)
+    /// <summary>Returns the kubeconfig of the data directory, whose tokens never change.</summary>
+    public static string Compose(LabAuthority authority, IReadOnlyList<LabClusterAddress> clusters) =>
+        Compose(clusters, GetServer, authority.AuthorityPem, new(authority.Token, authority.ViewerToken));
+
+    public static string GetServer(LabClusterAddress cluster) => cluster.KubernetesApi.GetLeftPart(UriPartial.Authority);
+
+    /// <param name="authorityPem">Null if the servers have a certificate that the system trusts.</param>
+    public static string Compose(
+        IReadOnlyList<LabClusterAddress> clusters, Func<LabClusterAddress, string> server, string? authorityPem, LabTokens tokens)
     {
-        var ca = Convert.ToBase64String(Encoding.UTF8.GetBytes(authority.AuthorityPem));
         var text = new StringBuilder();
         text.Append("apiVersion: v1\nkind: Config\npreferences: {}\n");
         text.Append("current-context: ").Append(clusters[0].Name).Append("\nclusters:\n");
         foreach (var cluster in clusters)
         {
-            text.Append("- name: ").Append(cluster.Name).Append("\n  cluster:\n    server: ")
-                .Append(cluster.KubernetesApi.GetLeftPart(UriPartial.Authority))
-                .Append("\n    certificate-authority-data: ").Append(ca).Append('\n');
+            text.Append("- name: ").Append(cluster.Name).Append("\n  cluster:\n    server: ").Append(server(cluster)).Append('\n');
+            if (authorityPem is not null)
+            {
+                var data = Convert.ToBase64String(Encoding.UTF8.GetBytes(authorityPem));
+                text.Append("    certificate-authority-data: ").Append(data).Append('\n');
+            }
         }
 
         text.Append("contexts:\n");
         AppendContexts(text, clusters, "", Presenter);
         AppendContexts(text, clusters, "-view", Viewer);
         text.Append("users:\n");
-        AppendUser(text, Presenter, authority.Token);
-        AppendUser(text, Viewer, authority.ViewerToken);
+        AppendUser(text, Presenter, tokens.Presenter);
+        AppendUser(text, Viewer, tokens.Viewer);
         return text.ToString();
     }
 

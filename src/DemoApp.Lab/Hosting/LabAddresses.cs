@@ -9,6 +9,9 @@ namespace DemoApp.Lab.Hosting;
 /// <param name="CaFile">The full path of the PEM certificate of the lab's certificate authority.</param>
 public sealed record LabAddresses(string Kubeconfig, IReadOnlyList<LabClusterAddress> Clusters, string CaFile)
 {
+    /// <summary>False with <c>Lab:Kubeconfig</c>, where the API servers are real.</summary>
+    public bool HasOwnApis { get; init; }
+
     /// <summary>The credentials that a new cluster has in its rec's Secret. The availability API requires them.</summary>
     public const string InitialRestApiUser = "demo@example.com", InitialRestApiPassword = "lab";
 }

@@ -106,6 +106,7 @@ internal sealed class LabCluster : IAsyncDisposable
             Database = database,
             Node = api.Node,
             IsFresh = node.IsFresh,
+            RemoteServers = [.. others.Values.Select(kubeconfig => RemoteKubeconfig.Parse(kubeconfig).Server)],
             Variant = variant,
         };
         controllers = new(context, api, remotes, federation, others, new(node.Host, node.Pods, node.Proxy, node.Faults, services, FindPod));

@@ -19,17 +19,23 @@ public static class LabHostBuilderExtensions
     /// Validates section <c>Lab</c>, locks the data directory, chooses the ports and writes the kubeconfig. The clusters start with the
     /// host: once it has started, their API servers answer and their controllers run.
     /// </summary>
+    /// <param name="builder">The host.</param>
+    /// <param name="passcode">Downloaded kubeconfigs end when it changes. Without one, they end with the process.</param>
     /// <exception cref="OptionsValidationException">Settings are invalid; each failure names one.</exception>
     /// <exception cref="LabConfigurationException">The data directory or a port cannot be used.</exception>
-    public static LabAddresses AddLab(this IHostApplicationBuilder builder)
+    public static LabAddresses AddLab(this IHostApplicationBuilder builder, string? passcode = null)
     {
         ArgumentNullException.ThrowIfNull(builder);
         var options = LabOptionsSetup.Create(builder.Configuration, builder.Environment.ContentRootPath);
-        var plan = LabPlan.Make(options, TimeProvider.System.GetUtcNow());
+        var plan = LabPlan.Make(options, TimeProvider.System.GetUtcNow(), passcode);
         builder.Services.TryAddSingleton(TimeProvider.System);
         // Registered by a factory, because the container disposes only what it creates.
         builder.Services.AddSingleton(_ => plan);
         builder.Services.AddSingleton(plan.Addresses);
+        if (!plan.IsGuest)
+        {
+            builder.Services.AddSingleton(new LabDownloads(plan));
+        }
         builder.Services.AddSingleton<LabClusters>();
         builder.Services.AddSingleton(services => new LabControl(services.GetRequiredService<LabClusters>()));
         builder.Services.AddSingleton(services =>

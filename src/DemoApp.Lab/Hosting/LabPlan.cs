@@ -11,6 +11,7 @@ internal sealed record LabPlan(
     LabOptions Options,
     LabDirectory Directory,
     LabAuthority Authority,
+    LabTokens DownloadTokens,
     IReadOnlyList<LabApiPlan> Apis,
     RestApiListeners RestApi,
     LabAddresses Addresses) : IDisposable
@@ -20,13 +21,14 @@ internal sealed record LabPlan(
     /// <summary>The clusters are there already, with nodes and pods that are not the lab's.</summary>
     public bool IsGuest => Options.Kubeconfig is not null;
 
+    /// <param name="passcode">See <see cref="LabTokens.Derive"/>.</param>
     /// <exception cref="LabConfigurationException">The lab cannot start so.</exception>
-    public static LabPlan Make(LabOptions options, DateTimeOffset now)
+    public static LabPlan Make(LabOptions options, DateTimeOffset now, string? passcode = null)
     {
         var directory = LabDirectory.Open(options);
         try
         {
-            return Create(options, directory, LabPorts.Choose(options), now);
+            return Create(options, directory, LabPorts.Choose(options), now, passcode);
         }
         catch (Exception e) when (DiskProblems.IsDiskError(e))
         {
@@ -52,7 +54,8 @@ internal sealed record LabPlan(
     }
 
     /// <summary>The application gets the user's own kubeconfig, because its credentials may be files and programs beside it.</summary>
-    private static LabPlan Create(LabOptions options, LabDirectory directory, IReadOnlyList<LabClusterPorts> ports, DateTimeOffset now)
+    private static LabPlan Create(
+        LabOptions options, LabDirectory directory, IReadOnlyList<LabClusterPorts> ports, DateTimeOffset now, string? passcode)
     {
         var errors = new List<string>();
         var contexts = options.Kubeconfig is { } given ? GivenKubeconfig.Read(given, options.Clusters, errors) : null;
@@ -81,8 +84,11 @@ internal sealed record LabPlan(
         LabApiPlan[] apis = contexts is null
             ? [.. ports.Select(port => new LabApiPlan.Own(port.Kubernetes!))]
             : [.. contexts.Select(context => new LabApiPlan.Given(context))];
-        var addresses = new LabAddresses(options.Kubeconfig ?? directory.Kubeconfig, clusters, directory.OfPki(LabAuthority.AuthorityFile));
-        return new(options, directory, authority, apis, restApi, addresses);
+        var addresses = new LabAddresses(options.Kubeconfig ?? directory.Kubeconfig, clusters, directory.OfPki(LabAuthority.AuthorityFile))
+        {
+            HasOwnApis = contexts is null,
+        };
+        return new(options, directory, authority, LabTokens.Derive(authority, passcode), apis, restApi, addresses);
     }
 }
 

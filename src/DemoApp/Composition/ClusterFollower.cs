@@ -105,7 +105,8 @@ internal sealed partial class ClusterFollower(
     private void CarryEndpoints(ClusterSnapshot cluster, TestdbSite site)
     {
         // Whoever needs a port-forward cannot reach the pods' addresses.
-        if (!site.Config.Settings.UsesPortForward)
+        // Those of the lab exist in no network, and whoever writes its Endpoints could otherwise make DemoApp connect anywhere.
+        if (lab is null && !site.Config.Settings.UsesPortForward)
         {
             var federated = cluster.Federated?.Select(endpoint => endpoint.Address) ?? [];
             probes.Follow(cluster.Name, [.. cluster.Endpoints.Concat(federated).Distinct()]);

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using DemoApp.Auth.Keys;
+using DemoApp.Composition.Kubectl;
 using DemoApp.Composition.Probes;
 using DemoApp.Composition.Telemetry;
 using DemoApp.Features.Audience;
@@ -76,5 +77,6 @@ internal static class HostingServices
     {
         app.MapProbes();
         app.MapMetrics();
+        app.MapKubeconfig();
     }
 }

@@ -1,3 +1,5 @@
+using DemoApp.Auth;
+using DemoApp.Composition.Kubectl;
 using DemoApp.Lab.Hosting;
 using DemoApp.Platform.Settings;
 using DemoApp.Platform.Targets;
@@ -15,13 +17,15 @@ internal static class LabClusters
             return;
         }
         var count = builder.Services.Count;
-        var lab = builder.AddLab();
+        var presenter = builder.Configuration.GetSection("Presenter").Get<PresenterOptions>();
+        var lab = builder.AddLab(presenter is { IsOwn: true } ? presenter.Passcode : null);
         // Hosted services start in the order of their registration, and the application's need the lab's databases.
         foreach (var service in builder.Services.Skip(count).Where(s => s.ServiceType == typeof(IHostedService)).Reverse().ToList())
         {
             builder.Services.Remove(service);
             builder.Services.Insert(0, service);
         }
+        builder.AddKubectlProxy();
         builder.Services.AddHostedService<ShopLogFollower>();
         builder.Configuration["Operations:RemoveNodes"] ??= "true";
         var prefix = "";
@@ -42,7 +46,8 @@ internal static class LabClusters
             ReplicationAddress = cluster.Name,
             Federated = $"{prefix}{cluster.TestdbFederated}",
         });
-        builder.Services.Replace(ServiceDescriptor.Singleton(target with { Clusters = [.. clusters] }));
+        var apiPorts = lab.HasOwnApis ? lab.Clusters.Select(cluster => cluster.KubernetesApi.Port) : [];
+        builder.Services.Replace(ServiceDescriptor.Singleton(target with { Clusters = [.. clusters], LabApiPorts = [.. apiPorts] }));
     }
 
     /// <summary>Runs and disposes the application. If the lab has stopped it, the reason follows the log as the last line.</summary>

@@ -1,4 +1,5 @@
 using DemoApp.Auth;
+using DemoApp.Composition.Kubectl;
 using DemoApp.Composition.Telemetry;
 using DemoApp.Features.Mcp;
 using DemoApp.Features.Operations.Api;
@@ -23,6 +24,7 @@ internal static class RequestPipeline
         app.UseTimeline();
         app.UseSecurityHeaders();
         app.UseHostCheck();
+        app.UseKubectlProxy();
         app.UseVersionedAssets();
         app.UseResponseCompression();
         app.UseFailures();

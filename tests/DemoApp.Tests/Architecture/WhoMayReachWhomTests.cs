@@ -24,7 +24,7 @@ public sealed class WhoMayReachWhomTests
     private static readonly Dictionary<string, string> Libraries = new(StringComparer.Ordinal)
     {
         ["KubernetesClient"] = Kubernetes, ["StackExchange.Redis"] = "StackExchange.Redis", ["ASP.NET Core"] = "Microsoft.AspNetCore",
-        ["KeraLua"] = "KeraLua", ["ModelContextProtocol"] = "ModelContextProtocol",
+        ["KeraLua"] = "KeraLua", ["ModelContextProtocol"] = "ModelContextProtocol", ["YARP"] = "Yarp",
     };
 
     private static readonly Types AllTypes = Types.InAssemblies([.. Lab, Application, typeof(AppTest).Assembly, typeof(RedisUrl).Assembly]);

@@ -3,6 +3,7 @@
 import { createFindingForm } from "../console/guide/finding-form.js";
 import { setPress } from "../console/common/buttons.js";
 import { createSelect } from "../console/common/form-fields.js";
+import { kubectlSetupParts } from "../console/common/kubectl-setup.js";
 import { getDrill, getFindings, giveUp, startOperation, takeHint } from "../shared/api.js";
 import { createDiagram } from "../shared/diagram.js";
 import { el, keyed, sentence, setNotice, setSentence, setText } from "../shared/dom.js";
@@ -35,8 +36,7 @@ const drawn = new Map();
 
 part("finding").append(finding.element);
 part("start").append(incident.element, startButton, resetButton);
-const kubeconfig = part("kubeconfig").dataset.line;
-if (kubeconfig) part("kubeconfig").append(el("p.soft", {}, "In your terminal:"), commandList([kubeconfig]));
+part("kubeconfig").append(...kubectlSetupParts(part("kubeconfig").dataset.setup));
 setPress(startButton, () => act(() => startOperation({ kind: "drill", incident: parseInt(incident.value(), 10) || null })));
 setPress(resetButton, () => act(() => startOperation({ kind: "reset" })));
 setPress(part("hint"), () => act(takeHint));

@@ -9,12 +9,13 @@ internal sealed class StaticTokens(KubeApiOptions options)
     /// <summary>The group that the viewer is in and that is bound to the ClusterRole <c>view</c>.</summary>
     public const string Viewers = "workshop:viewers";
 
+    private static readonly UserInfo Presenter = new("presenter", "presenter", [UserInfo.Masters, UserInfo.Authenticated]);
+    private static readonly UserInfo Viewer = new("viewer", "viewer", [Viewers, UserInfo.Authenticated]);
+
     private readonly List<(byte[] Token, UserInfo User)> known =
     [
-        (Encoding.UTF8.GetBytes(options.Token), new("presenter", "presenter", [UserInfo.Masters, UserInfo.Authenticated])),
-        .. options.ViewerToken is { Length: > 0 } token
-            ? [(Encoding.UTF8.GetBytes(token), new UserInfo("viewer", "viewer", [Viewers, UserInfo.Authenticated]))]
-            : Array.Empty<(byte[], UserInfo)>(),
+        .. Assign(Presenter, options.Token, options.DownloadToken),
+        .. Assign(Viewer, options.ViewerToken, options.DownloadViewerToken),
     ];
 
     public UserInfo? Find(string token)
@@ -28,4 +29,7 @@ internal sealed class StaticTokens(KubeApiOptions options)
         }
         return found;
     }
+
+    private static IEnumerable<(byte[] Token, UserInfo User)> Assign(UserInfo user, params string?[] tokens) =>
+        tokens.Where(token => !string.IsNullOrEmpty(token)).Select(token => (Encoding.UTF8.GetBytes(token!), user));
 }

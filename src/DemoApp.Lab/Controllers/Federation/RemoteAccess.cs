@@ -1,10 +1,5 @@
 using System.Text;
-using k8s;
-using k8s.Exceptions;
-using k8s.KubeConfigModels;
 using k8s.Models;
-using YamlDotNet.Core;
-using YamlDotNet.Serialization;
 
 namespace DemoApp.Lab.Controllers.Federation;
 
@@ -34,15 +29,6 @@ internal sealed record RemoteAccess(string Kubeconfig, string? Problem)
         return Text(secret, KubeconfigKey) is { Length: > 0 } kubeconfig
             ? new(kubeconfig, null)
             : Failed($"Secret {at} has no {KubeconfigKey}");
-    }
-
-    /// <exception cref="KubeConfigException">The kubeconfig names nothing that can be reached.</exception>
-    /// <exception cref="YamlException">The kubeconfig is no YAML.</exception>
-    public static Kubernetes Client(string kubeconfig)
-    {
-        // KubernetesClient's own YAML reader loads every model class before it reads the first line.
-        var config = new DeserializerBuilder().IgnoreUnmatchedProperties().Build().Deserialize<K8SConfiguration>(kubeconfig);
-        return new(KubernetesClientConfiguration.BuildConfigFromConfigObject(config ?? new()));
     }
 
     private static RemoteAccess Failed(string why) => new("", why);

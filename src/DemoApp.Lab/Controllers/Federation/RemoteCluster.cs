@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using DemoApp.Lab.Controllers.Watching;
 using k8s;
 using k8s.Exceptions;
@@ -71,9 +72,15 @@ internal sealed partial class RemoteCluster : IAsyncDisposable
 
         try
         {
-            connection = new RemoteConnection(RemoteAccess.Client(next.Kubeconfig), local, Saw);
+            var kubeconfig = RemoteKubeconfig.Parse(next.Kubeconfig);
+            if (!local.RemoteServers.Contains(kubeconfig.Server))
+            {
+                Log.NotConnected(logger, name, $"the lab connects only to its other clusters, at {string.Join(", ", local.RemoteServers)}");
+                return;
+            }
+            connection = new RemoteConnection(kubeconfig.CreateClient(), local, Saw);
         }
-        catch (Exception e) when (e is KubeConfigException or YamlException or FormatException or ArgumentException or IOException)
+        catch (Exception e) when (e is KubeConfigException or YamlException or FormatException or ArgumentException or CryptographicException)
         {
             // Mended by a change of the Secret, not by trying again.
             Log.NotConnected(logger, name, e.Message);

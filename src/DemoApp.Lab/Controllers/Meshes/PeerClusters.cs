@@ -23,7 +23,7 @@ internal sealed class PeerClusters(ClusterContext local, IReadOnlyDictionary<str
     /// <summary>Creates a client for further watches. It is disposed when <see cref="RunAsync"/> ends.</summary>
     public IKubernetes Connect(string name)
     {
-        var client = RemoteAccess.Client(kubeconfigs[name]);
+        var client = CreateClient(name);
         clients.Add(client);
         return client;
     }
@@ -31,7 +31,7 @@ internal sealed class PeerClusters(ClusterContext local, IReadOnlyDictionary<str
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         var connections = kubeconfigs.Keys.Select(
-            name => new RemoteConnection(RemoteAccess.Client(kubeconfigs[name]), local, view => Update(name, view))).ToArray();
+            name => new RemoteConnection(CreateClient(name), local, view => Update(name, view))).ToArray();
         await Task.Delay(Timeout.InfiniteTimeSpan, local.Time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         foreach (var connection in connections)
         {
@@ -42,6 +42,8 @@ internal sealed class PeerClusters(ClusterContext local, IReadOnlyDictionary<str
             client.Dispose();
         }
     }
+
+    private Kubernetes CreateClient(string name) => RemoteKubeconfig.Parse(kubeconfigs[name]).CreateClient();
 
     private void Update(string name, ClusterView view)
     {

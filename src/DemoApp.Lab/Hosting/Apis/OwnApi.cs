@@ -12,14 +12,15 @@ namespace DemoApp.Lab.Hosting.Apis;
 /// <summary>The lab's own API server of one cluster.</summary>
 internal sealed class OwnApi : IClusterApi
 {
-    private readonly LabClusterAddress address;
-    private readonly LabAuthority authority;
+    private readonly string invitation;
     private readonly KubeApiServer server;
 
     public OwnApi(
         LabPlan plan, LabApiPlan.Own own, LabClusterAddress address, ContainerRuntime containers, AuditLog audit, ILoggerFactory loggers)
     {
-        (this.address, authority) = (address, plan.Authority);
+        var authority = plan.Authority;
+        // Whoever has a download can read the invitation's Secret, so it must not hold a token that outlives the passcode.
+        invitation = KubeconfigFile.Compose([address], KubeconfigFile.GetServer, authority.AuthorityPem, plan.DownloadTokens);
         server = new(
             new()
             {
@@ -31,6 +32,8 @@ internal sealed class OwnApi : IClusterApi
                 Token = authority.Token,
                 StateFile = plan.Directory.StateOf(address.Name),
                 ViewerToken = authority.ViewerToken,
+                DownloadToken = plan.DownloadTokens.Presenter,
+                DownloadViewerToken = plan.DownloadTokens.Viewer,
                 ServiceAccountKey = authority.ServiceAccountKey,
                 AdmissionHook = new LabAdmission(address.Name).Review,
                 ExplainEmptyList = LabAdmission.ExplainEmptyList,
@@ -66,7 +69,7 @@ internal sealed class OwnApi : IClusterApi
 
     public Task StartAsync(CancellationToken ct) => server.StartAsync(ct);
 
-    public Task<string> InviteAsync(CancellationToken ct) => Task.FromResult(KubeconfigFile.Compose(authority, [address]));
+    public Task<string> InviteAsync(CancellationToken ct) => Task.FromResult(invitation);
 
     public Task StandInAsync(
         Func<CancellationToken, Task> manage, Func<CancellationToken, Task> schedule, Func<CancellationToken, Task> forget,

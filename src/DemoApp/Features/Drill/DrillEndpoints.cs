@@ -12,9 +12,6 @@ namespace DemoApp.Features.Drill;
 /// <summary>The page /drill and its API. A drill starts as an operation.</summary>
 internal static class DrillEndpoints
 {
-    private static readonly string[] ProxyHeaders =
-        ["Forwarded", "Via", "X-Forwarded-For", "X-Forwarded-Host", "X-Original-For", "X-Real-IP"];
-
     public static void AddDrill(this IServiceCollection services, IConfiguration configuration)
     {
         services.AddSingleton(s => new DrillStore(
@@ -47,30 +44,12 @@ internal static class DrillEndpoints
     private static HtmlResult ShowPage(HttpContext http, Target target)
     {
         var mayControl = MayControl(http);
-        var kubeconfig = mayControl ? target.LabKubeconfigCommand : null;
-        return new(DrillPage.Create(new(mayControl, kubeconfig)));
+        var kubectl = mayControl ? KubectlSetup.Create(http, target, Placement.Current)?.ToJson() : null;
+        return new(DrillPage.Create(new(mayControl, kubectl)));
     }
 
     /// <summary>A learner at the lab's machine has its kubeconfig anyway, and needs no sign-in.</summary>
-    private static bool MayControl(HttpContext http) =>
-        http.User.IsPresenter() || (ClientAddress.Counted(http) is null && IsDirect(http.Request));
-
-    /// <summary>
-    /// A proxy or tunnel on this machine also connects from loopback, and its phones must not end the drill for everyone. An unconfigured
-    /// nginx adds no header, but speaks HTTP/1.0 and passes the page's origin on.
-    /// </summary>
-    private static bool IsDirect(HttpRequest request)
-    {
-        if (!Uri.TryCreate($"http://{request.Host}", UriKind.Absolute, out var host) || !host.IsLoopback)
-        {
-            return false;
-        }
-        if (ProxyHeaders.Any(request.Headers.ContainsKey) || HttpProtocol.IsHttp10(request.Protocol))
-        {
-            return false;
-        }
-        return request.Headers.Origin.Count == 0 || request.Headers.Origin == $"{request.Scheme}://{request.Host}";
-    }
+    private static bool MayControl(HttpContext http) => http.User.IsPresenter() || ClientAddress.IsDirectFromLoopback(http);
 
     private static RouteHandlerBuilder RequireLearner(this RouteHandlerBuilder endpoint) =>
         endpoint.RequireSameOrigin().ProducesProblem(StatusCodes.Status409Conflict).AddEndpointFilter(async (context, next) =>
@@ -81,5 +60,5 @@ internal static class DrillEndpoints
         });
 }
 
-/// <param name="Kubeconfig">The shell line that sets KUBECONFIG; null if the visitor may not see it.</param>
-public sealed record DrillPageModel(bool MayControl, string? Kubeconfig);
+/// <param name="Kubectl">How to point kubectl at the lab, as JSON; null if the visitor may not see it.</param>
+public sealed record DrillPageModel(bool MayControl, string? Kubectl);

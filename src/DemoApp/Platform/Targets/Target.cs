@@ -34,9 +34,8 @@ internal sealed record Target(TargetKind Kind, ImmutableArray<ClusterSettings> C
     /// <summary>The API's name for the kind, which does not tell clusters from a Redis server.</summary>
     public string Mode => IsLab ? "lab" : "real";
 
-    /// <summary>The shell's line that points kubectl at the lab. Users of other targets have their own kubeconfig.</summary>
-    public string? LabKubeconfigCommand =>
-        IsLab && Clusters is [{ Kubeconfig: { } path }, ..] ? ShellCommand.SetKubeconfig(path, OperatingSystem.IsWindows()) : null;
+    /// <summary>The ports of the lab's own API servers. It is empty if the API servers are real.</summary>
+    public ImmutableArray<int> LabApiPorts { get; init; } = [];
 
     /// <summary>Returns whether the user has named a target. Otherwise the lab starts.</summary>
     public static bool IsNamedIn(IConfiguration configuration) => GetEntries(configuration).Any();

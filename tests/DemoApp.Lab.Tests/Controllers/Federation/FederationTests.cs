@@ -37,7 +37,7 @@ public sealed class FederationTests : IAsyncLifetime
         using var client = api.Client();
         var kubeconfig = await File.ReadAllTextAsync(other.Kubeconfig, Ct);
         await new LabRemoteClusters(client, "redis", new Dictionary<string, string> { ["demo-clusterb"] = kubeconfig }).ApplyAsync(Ct);
-        (otherControllers, controllers) = (new(other), new(api));
+        (otherControllers, controllers) = (new(other), new(api, other.Address));
     }
 
     public async ValueTask DisposeAsync()
@@ -83,7 +83,7 @@ public sealed class FederationTests : IAsyncLifetime
         await other.DisposeAsync();
         other = await RunningApi.StartAsync();
         await controllers.DisposeAsync();
-        controllers = new(api);
+        controllers = new(api, other.Address);
         await api.ReadyAsync("demo-clustera-0", "10.244.0.9", "True");
         await api.SeesAsync(Addresses, "10.244.0.9 10.244.1.4=demo-clustera-0 demo-clusterb/demo-clusterb-0");
         await api.DoAsync("delete remoteclusterconfiguration demo-clusterb");
@@ -96,7 +96,7 @@ public sealed class FederationTests : IAsyncLifetime
         var right = await api.DoAsync("-n redis get secret remote-cluster-demo-clusterb -o jsonpath={.data.kubeconfig}");
         await SecretAsync("bm9uc2Vuc2U6IFs=");
         await controllers.DisposeAsync();
-        controllers = new(api);
+        controllers = new(api, other.Address);
         await LabelAsync();
         await api.SeesAsync(Addresses, "10.244.0.4=demo-clustera-0");
         await SecretAsync(right);

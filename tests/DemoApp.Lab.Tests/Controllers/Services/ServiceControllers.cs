@@ -17,12 +17,15 @@ internal sealed class ServiceControllers : IAsyncDisposable
     private readonly CancellationTokenSource stop = new();
     private readonly Task running;
 
-    public ServiceControllers(RunningApi api)
+    public ServiceControllers(RunningApi api, params Uri[] remoteServers)
     {
         client = api.Client();
         var (time, loggers) = (TimeProvider.System, NullLoggerFactory.Instance);
         var events = new EventRecorder(client, time, NullLogger<EventRecorder>.Instance);
-        var context = new ClusterContext(client, "redis", "demo-clustera", time, new Pace(1), events, new PodLogBook(time), loggers);
+        var context = new ClusterContext(client, "redis", "demo-clustera", time, new Pace(1), events, new PodLogBook(time), loggers)
+        {
+            RemoteServers = remoteServers,
+        };
         var informers = new Informers(client, "redis", time, loggers);
         running = Task.WhenAll(
             informers.RunAsync(stop.Token),

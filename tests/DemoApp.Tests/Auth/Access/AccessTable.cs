@@ -13,6 +13,9 @@ internal enum Caller
 
     /// <summary>With the passcode.</summary>
     Presenter,
+
+    /// <summary>With the token of the lab's kubeconfig, which only /k8s accepts.</summary>
+    Participant,
 }
 
 /// <param name="Needs">The least of the callers that is let through.</param>
@@ -59,6 +62,9 @@ internal static partial class AccessTable
         new("GET", "/report", Caller.Anonymous),
         new("GET", "/report/{id}", Caller.Anonymous, "/report/none"),
         new("GET", "/replay/{id}", Caller.Anonymous, "/replay/none"),
+        new("GET", "/api/v1/lab/kubeconfig", Caller.Presenter),
+        new("ANY", "/k8s/demo-clustera/{path}", Caller.Participant, "/k8s/demo-clustera/version"),
+        new("ANY", "/k8s/demo-clusterb/{path}", Caller.Participant, "/k8s/demo-clusterb/version"),
         new("GET", "/api/v1/me", Caller.Anonymous),
         new("ANY", "/hubs/live", Caller.Anonymous),
         new("ANY", "/hubs/live/negotiate", Caller.Anonymous),

@@ -19,6 +19,9 @@ public sealed class WhoMayCallWhatTests(RunningApplication program) : IClassFixt
 {
     private static readonly string[] Unused = ["PATCH", "TRACE", "PROPFIND"];
 
+    /// <summary>KubeconfigDownloadTests tries the participant.</summary>
+    private static readonly Caller[] WebCallers = [Caller.Anonymous, Caller.Attendee, Caller.Presenter];
+
     [Fact]
     public void Endpoints_OfTheRunningProgram_AreAllInTheTable()
     {
@@ -35,7 +38,7 @@ public sealed class WhoMayCallWhatTests(RunningApplication program) : IClassFixt
         var wrong = new List<string>();
         foreach (var row in AccessTable.Rows)
         {
-            foreach (var caller in Enum.GetValues<Caller>())
+            foreach (var caller in WebCallers)
             {
                 using var answer = await AskAsync(row, caller, cookie);
                 // The sign-in page refuses with 401 too, but asks nobody for a token.
@@ -124,7 +127,7 @@ public sealed class WhoMayCallWhatTests(RunningApplication program) : IClassFixt
             .Where(method => method.GetBaseDefinition() == method).Select(method => $"{method.DeclaringType!.Name}.{method.Name}");
         Assert.Equal(AccessTable.HubMethods.Keys.Order(), methods.Order());
 
-        foreach (var caller in Enum.GetValues<Caller>())
+        foreach (var caller in WebCallers)
         {
             await using var hub = new HubConnectionBuilder().WithUrl(new Uri(program.Address, "/hubs/live"), o =>
             {
