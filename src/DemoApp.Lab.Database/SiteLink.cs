@@ -37,6 +37,9 @@ public sealed partial class SiteLink : IAsyncDisposable, ILink
 
     public SiteDatabase Target { get; }
 
+    /// <summary>Is raised after <see cref="IsUp"/> may have changed. Handlers must be quick.</summary>
+    public event Action? IsUpChanged;
+
     public bool IsCut => conditions.Cut;
 
     public bool IsUp => connectedSource is not null;
@@ -114,6 +117,7 @@ public sealed partial class SiteLink : IAsyncDisposable, ILink
     {
         Meter.StartAt(acknowledged);
         (connectedSource, connectedTarget) = (source, target);
+        IsUpChanged?.Invoke();
     }
 
     void ILink.TrimSource(LiveSite source) => Source.Trim(source);
@@ -187,6 +191,7 @@ public sealed partial class SiteLink : IAsyncDisposable, ILink
                 }
 
                 (connectedSource, connectedTarget, outbox) = (null, null, null);
+                IsUpChanged?.Invoke();
             }
 
             await Task.Delay(Retry, time, stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -8,6 +8,11 @@ internal interface IDatabaseHost
     /// <summary>Whether every replication link to and from this cluster is up.</summary>
     bool IsReplicating => true;
 
+    /// <summary>Calls <paramref name="changed"/> whenever <see cref="IsReplicating"/> may have changed.</summary>
+    void WatchReplication(Action changed)
+    {
+    }
+
     /// <summary>What keeps testdb from saving writes, in a sentence; null: nothing does.</summary>
     string? DiskProblem => null;
 

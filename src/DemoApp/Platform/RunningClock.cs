@@ -11,8 +11,13 @@ internal sealed class RunningClock : TimeProvider, IDisposable
 
     private static readonly TimeSpan Heartbeat = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>A heartbeat is late after this time, which allows for the 16 ms steps of timers on Windows.</summary>
-    private static readonly TimeSpan MaxGap = Heartbeat * 1.5;
+    /// <summary>Each heartbeat wakes several threads, so it slows down once none has been late for <see cref="CalmAfter"/>.</summary>
+    private static readonly TimeSpan CalmHeartbeat = TimeSpan.FromMilliseconds(200);
+
+    private static readonly TimeSpan CalmAfter = TimeSpan.FromSeconds(5);
+
+    /// <summary>A heartbeat is late after this delay, which allows for the 16 ms steps of timers on Windows.</summary>
+    private static readonly TimeSpan MaxDelay = TimeSpan.FromMilliseconds(25);
 
     /// <summary>
     /// The most that counts after a late heartbeat. A round trip to the lab passes through the thread pool's queue a dozen times, and a
@@ -23,11 +28,14 @@ internal sealed class RunningClock : TimeProvider, IDisposable
     private readonly TimeProvider time;
     private readonly ITimer timer;
     private volatile Reading last;
+    private TimeSpan interval = Heartbeat;
+    private long lateAt;
 
     public RunningClock(TimeProvider time)
     {
         this.time = time;
-        last = new(time.GetTimestamp(), time.GetTimestamp(), ToTicks(MaxGap));
+        lateAt = time.GetTimestamp();
+        last = new(lateAt, lateAt, ToTicks(Heartbeat + MaxDelay));
         // Timers have priority in the thread pool, so the heartbeat yields to wait in line as a reply from a server does.
         timer = time.CreateTimer(state => _ = BeatAsync(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         timer.Change(Heartbeat, Timeout.InfiniteTimeSpan);
@@ -54,9 +62,15 @@ internal sealed class RunningClock : TimeProvider, IDisposable
     {
         await Task.Yield();
         var now = time.GetTimestamp();
-        var isLate = time.GetElapsedTime(last.Real, now) > MaxGap;
-        last = new(now, last.At(now), ToTicks(isLate ? MaxGapWhileBusy : MaxGap));
-        timer.Change(Heartbeat, Timeout.InfiniteTimeSpan);
+        var isLate = time.GetElapsedTime(last.Real, now) > interval + MaxDelay;
+        if (isLate)
+        {
+            lateAt = now;
+        }
+
+        interval = time.GetElapsedTime(lateAt, now) < CalmAfter ? Heartbeat : CalmHeartbeat;
+        last = new(now, last.At(now), ToTicks(isLate ? MaxGapWhileBusy : interval + MaxDelay));
+        timer.Change(interval, Timeout.InfiniteTimeSpan);
     }
 
     /// <param name="Real">The real timestamp of a heartbeat.</param>

@@ -30,6 +30,29 @@ public sealed class RunningClockTests
     }
 
     [Fact]
+    public void Stall_AfterACalmPeriod_CountsForOneSlowHeartbeat_AndBringsTheQuickOnesBack()
+    {
+        var (time, context) = (new FakeTimeProvider(), SynchronizationContext.Current);
+        using var clock = new RunningClock(time);
+
+        SynchronizationContext.SetSynchronizationContext(new InlineContext());
+        double[] counted = [Count(steps: 120, 50), Count(steps: 1, 900), Count(steps: 1, 50), Count(steps: 1, 500)];
+        SynchronizationContext.SetSynchronizationContext(context);
+
+        Assert.Equal([6000, 225, 25, 75], counted);
+
+        double Count(int steps, int milliseconds)
+        {
+            var began = clock.GetTimestamp();
+            for (var step = 0; step < steps; step++)
+            {
+                time.Advance(TimeSpan.FromMilliseconds(milliseconds));
+            }
+            return clock.GetElapsedTime(began).TotalMilliseconds;
+        }
+    }
+
+    [Fact]
     public void Timeout_EndsWithItsCaller()
     {
         using var caller = new CancellationTokenSource();

@@ -12,7 +12,9 @@ internal sealed class ReaadbController(ClusterContext cluster, IDatabaseHost hos
     public const string Plural = "redisenterpriseactiveactivedatabases";
     public const string KindName = "RedisEnterpriseActiveActiveDatabase";
 
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
+    /// <summary>A link that is back within this time is not reported as down.</summary>
+    private static readonly TimeSpan ReportDelay = TimeSpan.FromMilliseconds(100);
+
     private readonly ReconcileLoop loop = new("reaadb", cluster.Time, cluster.Loggers.CreateLogger<ReconcileLoop>());
     private bool? reported;
 
@@ -46,12 +48,10 @@ internal sealed class ReaadbController(ClusterContext cluster, IDatabaseHost hos
         await ReportAsync(ct);
     }
 
-    public Task RunAsync(CancellationToken ct) => loop.RunAsync([], PollAsync, ct);
-
-    private async Task PollAsync(CancellationToken ct)
+    public Task RunAsync(CancellationToken ct)
     {
-        await ReportAsync(ct);
-        loop.WakeAfter(PollInterval, ct);
+        host.WatchReplication(() => loop.WakeAfter(ReportDelay, ct));
+        return loop.RunAsync([], ReportAsync, ct);
     }
 
     private async Task ReportAsync(CancellationToken ct)

@@ -34,8 +34,7 @@ internal sealed class LabDatabaseHost(SiteDatabase database, LabPodAddresses add
         }
     }
 
-    public bool IsReplicating =>
-        database.Links.All(link => link.IsUp && link.Target.Links.Any(back => back.Target == database && back.IsUp));
+    public bool IsReplicating => Links.All(link => link.IsUp);
 
     public long Memory
     {
@@ -46,6 +45,18 @@ internal sealed class LabDatabaseHost(SiteDatabase database, LabPodAddresses add
     public long DefaultMemory { get; } = database.Memory;
 
     public string? DiskProblem => database.DiskProblem;
+
+    /// <summary>The links to and from this cluster.</summary>
+    private IEnumerable<SiteLink> Links =>
+        database.Links.Concat(database.Links.SelectMany(link => link.Target.Links).Where(back => back.Target == database));
+
+    public void WatchReplication(Action changed)
+    {
+        foreach (var link in Links)
+        {
+            link.IsUpChanged += changed;
+        }
+    }
 
     public void WatchDisk(Action changed) => database.DiskChanged = changed;
 
