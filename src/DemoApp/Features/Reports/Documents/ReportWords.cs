@@ -26,7 +26,7 @@ internal static class ReportWords
         _ => "not yet",
     };
 
-    /// <summary>Lists a site's durations. The CSV names are those of earlier releases, because scripts select rows by them.</summary>
+    /// <summary>Lists a site's durations. Scripts select the CSV's rows by these names.</summary>
     public static IEnumerable<TimeRow> Times(SiteReport site)
     {
         var (seconds, marks) = (site.Seconds, site.Times);
