@@ -4,6 +4,8 @@ using ApiClient;
 using DemoApi;
 
 const string Cluster = "demo-clustera";
+// A call answers when its operation has ended, or after this time. HttpClient gives up after 100 seconds.
+const string Wait = "wait=60";
 var url = Environment.GetEnvironmentVariable("DEMOAPP_URL")?.TrimEnd('/') ?? "http://localhost:8080";
 var passcode = Environment.GetEnvironmentVariable("DEMOAPP_PASSCODE");
 
@@ -21,7 +23,7 @@ await RunAsync(new() { Kind = OperationRequestKind.Repair, Cluster = Cluster });
 var undo = await client.PostOperationsUndoPlanAsync(failover.Id);
 await RunAsync(undo.Request);
 
-var report = await client.GetReportAsync(format: null);
+var report = await client.GetReportAsync(format: null, prefer: null);
 Console.WriteLine($"report: {url}/report/{report.Id}");
 
 await stop.CancelAsync();
@@ -39,11 +41,10 @@ async Task<OperationView> RunAsync(OperationRequest request)
     var plan = await client.PostOperationsPlanAsync(request);
     Console.WriteLine($"plan: {string.Join(' ', plan.WillHappen)}");
 
-    var operation = await client.PostOperationsAsync(idempotency_Key: null, request);
+    var operation = await client.PostOperationsAsync(idempotency_Key: null, prefer: Wait, request);
     while (operation.Status == OperationStatus.Running)
     {
-        await Task.Delay(TimeSpan.FromMilliseconds(250), TimeProvider.System);
-        operation = await client.GetOperationsByIdAsync(operation.Id);
+        operation = await client.GetOperationsByIdAsync(operation.Id, prefer: Wait);
     }
     Console.WriteLine($"{operation.Kind}: {operation.Status}. {operation.Result}");
     return operation;

@@ -1,4 +1,5 @@
 using DemoApp.Platform.Assets;
+using DemoApp.Platform.Waiting;
 using Microsoft.AspNetCore.Http.Features;
 
 namespace DemoApp.Platform.Edge;
@@ -18,6 +19,7 @@ internal static class EdgeServices
         // This category logs URLs with their query, which would reveal the presenter's one-time link.
         builder.Logging.AddFilter("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.Warning);
         builder.Services.AddPathPrefix();
+        builder.Services.AddWaitingCalls();
         builder.Services.AddWebAssets();
         return builder;
     }

@@ -8,6 +8,7 @@ using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Reports.Storage;
 using DemoApp.Platform.Files;
 using DemoApp.Platform.Html;
+using DemoApp.Platform.Waiting;
 using Microsoft.AspNetCore.Mvc;
 
 namespace DemoApp.Features.Reports.Api;
@@ -21,16 +22,17 @@ internal static class ReportEndpoints
         api.MapGet("/report",
             (HttpContext http, ReportShelf shelf, RunBook runs, string? format) => AnswerAsync(http, shelf, runs, null, format))
             .WithSummary("Returns the current or last run as JSON, Markdown, HTML, CSV or XLSX, chosen by Accept or ?format=.")
-            .Produces<Report>().ProducesProblem(400).ProducesProblem(404).ProducesProblem(406);
+            .Produces<Report>().ProducesProblem(400).ProducesProblem(404).ProducesProblem(406).CanWaitFor("the run");
         api.MapGet("/reports/{id}",
             (HttpContext http, ReportShelf shelf, RunBook runs, string id, string? format) => AnswerAsync(http, shelf, runs, id, format))
-            .WithSummary("Returns one run.").Produces<Report>().ProducesProblem(400).ProducesProblem(404).ProducesProblem(406);
+            .WithSummary("Returns one run.")
+            .Produces<Report>().ProducesProblem(400).ProducesProblem(404).ProducesProblem(406).CanWaitFor("the run");
         // A generated method has one return type, so the other formats also have a call of their own.
         api.MapGet("/reports/{id}/download",
             (HttpContext http, ReportShelf shelf, RunBook runs, string id, string format) =>
                 AnswerAsync(http, shelf, runs, id, format, isDownload: true))
             .WithSummary($"Returns one run as a file. The format is one of {ReportFormat.Names}.")
-            .Produces<Stream>(200, "application/octet-stream").ProducesProblem(400).ProducesProblem(404);
+            .Produces<Stream>(200, "application/octet-stream").ProducesProblem(400).ProducesProblem(404).CanWaitFor("the run");
         api.MapGet("/reports", async (HttpContext http, ReportShelf shelf) =>
         {
             http.Response.Headers.CacheControl = "no-store";
@@ -47,7 +49,6 @@ internal static class ReportEndpoints
     private static async Task<IResult> AnswerAsync(
         HttpContext http, ReportShelf reports, RunBook runs, string? id, string? format, bool isDownload = false)
     {
-        var shelf = reports.For(http.User);
         http.Response.Headers.CacheControl = "no-store";
         http.Response.Headers.Vary = "Accept";
         if ((format is null ? ReportFormat.Accepted(http.Request.GetTypedHeaders().Accept) : ReportFormat.Named(format)) is not { } form)
@@ -58,8 +59,7 @@ internal static class ReportEndpoints
                 : TypedResults.Problem($"format is '{format}'. Use one of {ReportFormat.Names}.", statusCode: 400,
                     title: "Format not available");
         }
-        var (report, none) = id is null
-            ? (await shelf.CurrentAsync(http.RequestAborted), NoRun(runs)) : await FindAsync(shelf, id, http.RequestAborted);
+        var (report, none) = await WaitIfPreferredAsync(http, reports, runs, id);
         if (report is null)
         {
             return TypedResults.Problem(none, statusCode: 404, title: id is null ? "No run yet" : "No such report");
@@ -79,6 +79,33 @@ internal static class ReportEndpoints
             ReportForm.Html => new StandaloneReport(report),
             _ => ReportResponse.Json(report, mediaType),
         };
+    }
+
+    /// <summary>Reads the report of this id, or else the latest one, and applies <c>Prefer: wait</c>.</summary>
+    private static async Task<(Report? Report, string None)> WaitIfPreferredAsync(
+        HttpContext http, ReportShelf reports, RunBook runs, string? id)
+    {
+        var found = await ReadAsync();
+        var hasWaited = await http.RequestServices.GetRequiredService<WaitingCalls>().WaitAsync(http, HasEndedAsync);
+        return hasWaited ? await ReadAsync() : found;
+
+        async Task<bool> HasEndedAsync()
+        {
+            // A report is expensive to build, so it is not read again while its run is the current one.
+            if (found.Report is { Status: "running" } running && running.Id != runs.Current?.Run.Id)
+            {
+                found = await ReadAsync();
+            }
+            return found.Report is not { Status: "running" };
+        }
+
+        async Task<(Report? Report, string None)> ReadAsync()
+        {
+            // A drill may begin during the wait, and hide the cause from this caller.
+            var shelf = reports.For(http.User);
+            var ct = http.RequestAborted;
+            return id is null ? (await shelf.CurrentAsync(ct), NoRun(runs)) : await FindAsync(shelf, id, ct);
+        }
     }
 
     private static async Task<IResult> PageAsync(HttpContext http, ReportShelf reports, RunBook runs, ReportOptions options, string? id)

@@ -7,6 +7,7 @@ using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Talk.Guidance;
 using DemoApp.Features.Talk.Lessons;
+using DemoApp.Platform.Waiting;
 using Microsoft.AspNetCore.Mvc;
 
 namespace DemoApp.Features.Talk.Api;
@@ -24,7 +25,7 @@ internal static class LessonEndpoints
 
         var presenter = lessons.MapGroup("/").RequireAuthorization(Presenter.Policy).ProducesProblem(401).ProducesProblem(403);
         presenter.MapPost("/{id}", StartAsync).Accepts<LessonBody>(isOptional: true, "application/json").Produces<LessonsView>(202)
-            .ProducesProblem(400).ProducesProblem(404).ProducesProblem(409).ProducesProblem(422).ProducesProblem(503)
+            .ProducesProblem(400).ProducesProblem(404).ProducesProblem(409).ProducesProblem(422).ProducesProblem(503).CanWaitFor("the lesson")
             .WithSummary($"Plays one of the lessons {LessonScript.Ids}.")
             .WithDescription("It starts an operation of the kind lesson. With ?validateOnly=true, it returns that operation's plan.");
         presenter.MapPost("/{id}/result", ShowResultAsync).Produces<LessonsView>()
@@ -63,7 +64,8 @@ internal static class LessonEndpoints
             return TypedResults.Ok(await engine.PlanAsync(request, caller, http.RequestAborted));
         }
 
-        var operation = await engine.StartAsync(request, caller, key, http.RequestAborted);
+        var started = await engine.StartAsync(request, caller, key, http.RequestAborted);
+        var operation = await OperationEndpoints.WaitIfPreferredAsync(http, started);
         return TypedResults.Accepted($"{http.Request.PathBase}{Address}", Read(http) with { Current = operation.Lesson });
     }
 
