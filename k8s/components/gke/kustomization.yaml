@@ -1,4 +1,4 @@
-# Exposes DemoApp on GKE's Gateway. Add it instead of the component gateway, which it includes. It has not been run on GKE.
+# Exposes DemoApp on GKE's Gateway. Add it instead of the component gateway, which it includes.
 # Your overlay must also name the Gateway's address in ForwardedHeaders__KnownProxies: see docs/hosting.md.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
