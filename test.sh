@@ -30,6 +30,8 @@ configuration=Debug tier=Full
 slow_seconds=2
 # A test that takes longer counts as hung. One test may wait for repeated runs of demoapp test, or run all cells of a matrix scenario.
 max_seconds=1200
+# Small tests count as hung if no test has ended for this long. A wait fails after two minutes, so the machine's load cannot cause that.
+small_seconds=300
 # After a run has been silent for this long, which is more than any wait takes, the next one starts beside it.
 silent_seconds=150
 # The runs that were still going on when their turn to report came.
@@ -42,6 +44,8 @@ export PATH=$prefix/kubectl:$PATH:/usr/sbin
 export KUBERC=off
 # shellcheck source=tests/tools.sh
 source tests/tools.sh
+# shellcheck source=tests/monitor.sh
+source tests/monitor.sh
 
 finish() {
   local tail="" name
@@ -115,46 +119,19 @@ archive() { # builds this machine's Linux archive for ArchiveTests from the libr
   esac
 }
 
-unfinished() { # log of a run -> the tests that have started and not ended
-  awk 'sub(/ \[STARTING\].*/, "") { running[$0] }
-    sub(/ \[FINISHED\].*/, "") { delete running[$0] }
-    END { for (test in running) print test }' "$1"
-}
-
-monitor() { # process id, name of the run -> prints its progress. xunit names a test that has run for max_seconds, but does not end it.
-  local log=$results/$2.log ticks=0 interval=60 size last_size=0 silence=0
-  [ "$tier" != Quick ] || interval=10
-  while kill -0 "$1" 2>/dev/null; do
-    # Ctrl-C does not reach a background job, so the runner is also ended once this script is gone.
-    if grep -qs 'Long Running Test' "$log" || ! kill -0 $$ 2>/dev/null; then
-      kill "$1"
-      sleep 10
-      kill -9 "$1" 2>/dev/null
-    fi
-    size=$(wc -c <"$log")
-    [ "$size" = "$last_size" ] || last_size=$size silence=0
-    if ((++silence == silent_seconds)); then
-      echo "  $2: no test has ended for $silent_seconds s. These still run:"
-      unfinished "$log"
-      touch "$results/$2.silent"
-    fi
-    ((++ticks % interval)) || echo "  $2: $(grep -cF '[FINISHED]' "$log") tests done after $ticks s, failures: $(grep -cF '[FAIL]' "$log")"
-    sleep 1
-  done 2>/dev/null
-}
-
 run() { # name of the run (PROJECT or PROJECT-SUFFIX), options of xunit. "dotnet test" would start three more programs around it.
   local name=$1 project=${1%-*}
   shift
-  local command=(dotnet "tests/$project/bin/$configuration/net10.0/$project.dll" -noLogo -reporter verbose "$@")
+  local program=(dotnet "tests/$project/bin/$configuration/net10.0/$project.dll" -noLogo) small=(-trait- Tier=Ci -trait- Tier=Full)
+  local command=("${program[@]}" -reporter verbose "$@")
   case $tier in
-    Quick) command+=(-trait- Tier=Ci -trait- Tier=Full) ;;
+    Quick) command+=("${small[@]}") ;;
     Ci) command+=(-trait- Tier=Full) ;;
   esac
   # With -noColor, xunit would pass a value of this variable to the tested programs that Celery refuses.
   NO_COLOR=1 "${command[@]}" -longRunning "$max_seconds" -result-trx "$results/$name.trx" >"$results/$name.log" 2>&1 &
   local runner=$!
-  monitor "$runner" "$name" &
+  monitor "$runner" "$name" "${program[@]}" -list methods "${small[@]}" &
   wait "$runner"
   echo $? >"$results/$name.exit"
 }
@@ -269,8 +246,7 @@ area() { # name -> runs its tests and ends
 }
 
 quick() {
-  # A wait fails after two minutes, and says what it saw. xunit looks for hung tests only once in max_seconds, so it may name one later.
-  tier=Quick max_seconds=300
+  tier=Quick
   build tests/quick.slnf || { fail "the build failed"; finish; }
   unit_tests
   slow_tests
