@@ -9,7 +9,7 @@ namespace DemoApp.Composition.Probes;
 internal sealed class HealthReport(
     ClusterWatchers clusters, TestdbSites sites, TestdbMonitor monitor, OperationLog operations, TimeProvider time)
 {
-    /// <param name="hideCause">Omits the number of running operations, which would reveal that an outage was started here.</param>
+    /// <param name="hideCause">Omits why a database fails, and the number of running operations, which would reveal who caused that.</param>
     public HealthDocument Read(bool hideCause)
     {
         var watched = clusters.Current.Where(cluster => cluster.HasKubernetes).ToList();
@@ -18,7 +18,7 @@ internal sealed class HealthReport(
             ["kubernetes:connected"] = [.. watched.Select(Api)],
             ["kubernetes:watches"] = [.. watched.Select(Watches)],
             ["rec:state"] = [.. watched.Select(Rec)],
-            ["testdb:status"] = [.. sites.All.SelectMany(Services).Select(Testdb)],
+            ["testdb:status"] = [.. sites.All.SelectMany(Services).Select(seen => Testdb(seen, hideCause))],
             ["operations:running"] = [Operations(hideCause)],
         };
         var failing = checks.SelectMany(each => each.Value).Where(check => check.Status != HealthDocument.Pass)
@@ -55,14 +55,14 @@ internal sealed class HealthReport(
             isUp ? null : cluster.Rec is null ? "no rec found yet" : "it is not running");
     }
 
-    private static HealthCheck Testdb(TestdbHealth seen) => new(
+    private static HealthCheck Testdb(TestdbHealth seen, bool hideCause) => new(
         $"{seen.Site}/{seen.Service}", "datastore", seen.Status switch
         {
             TestdbStatus.Serving => HealthDocument.Pass,
             TestdbStatus.Unknown => HealthDocument.Warn,
             _ => HealthDocument.Fail,
         },
-        seen.Status.ToString(), seen.ObservedAt, seen.Detail);
+        seen.Status.ToString(), seen.ObservedAt, hideCause ? HiddenStory.HideDetail(seen.Detail) : seen.Detail);
 
     private HealthCheck Operations(bool hideCause)
     {

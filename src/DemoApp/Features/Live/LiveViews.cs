@@ -57,10 +57,13 @@ internal sealed record ClusterView(
     /// <summary>The faults that can be started here; empty without Chaos Mesh or the right to use it.</summary>
     public ImmutableArray<FaultKindView> FaultKinds { get; init; } = [];
 
-    /// <summary>Omits the faults, clusterRecovery and what follows from them. The rec's state still shows a recovery.</summary>
+    /// <summary>Omits the faults, clusterRecovery, the probes' details and what follows from them. The rec keeps its present state.</summary>
     public ClusterView WithoutCause() => this with
     {
         Rec = Rec is null ? null : Rec with { ClusterRecovery = null },
+        Database = Database.TunnelBroken ? Database : Database with { Detail = HiddenStory.HideDetail(Database.Detail) },
+        Route = Route with { Detail = HiddenStory.HideDetail(Route.Detail) },
+        Federated = Federated?.Select(endpoint => endpoint with { Detail = HiddenStory.HideDetail(endpoint.Detail) }).ToImmutableArray(),
         Diagnosis = Diagnosis.WithoutCause(),
         Next = NextStep.None,
         Faults = [],

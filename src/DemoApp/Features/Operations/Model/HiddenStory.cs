@@ -14,4 +14,7 @@ internal sealed class HiddenStory(CauseOptions options, OperationLog operations)
     public bool IsOn => options.Hidden || IsDrilling;
 
     public bool IsHiddenFrom(ClaimsPrincipal? caller) => IsOn && caller?.IsPresenter() != true;
+
+    /// <summary>Replaces a probe's detail, which may quote the database's own reason, such as its full memory.</summary>
+    public static string? HideDetail(string? detail) => detail is null ? null : "does not serve, and the cause is hidden";
 }

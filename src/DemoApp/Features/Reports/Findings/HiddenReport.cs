@@ -7,7 +7,9 @@ namespace DemoApp.Features.Reports.Findings;
 /// <summary>Removes the cause from a report and keeps the observations, for participants who have to diagnose the outage.</summary>
 internal static class HiddenReport
 {
-    private static readonly EventKind[] Causes = [EventKind.Operation, EventKind.Recovery, EventKind.Faults, EventKind.Finding];
+    /// <summary>A rec's earlier states name a recovery that is over, which kubectl no longer shows.</summary>
+    private static readonly EventKind[] Causes =
+        [EventKind.Operation, EventKind.Recovery, EventKind.Rec, EventKind.Faults, EventKind.Finding];
 
     public static Report Of(Report report) => report with
     {
@@ -24,19 +26,26 @@ internal static class HiddenReport
     public static ReportSummary Of(ReportSummary report) => report with { Cause = CauseOf(null), CauseLabel = CauseOf(null), By = null };
 
     public static ClusterStart WithoutCause(ClusterStart cluster) =>
-        cluster with { Values = cluster.Values.RemoveRange(Causes), Facts = cluster.Facts?.WithoutCause() };
+        cluster with { Values = cluster.Values.RemoveRange(Causes).Remove(EventKind.State), Facts = cluster.Facts?.WithoutCause() };
 
     public static ImmutableArray<TimelineEvent> WithoutCause(IEnumerable<TimelineEvent> events) =>
-    [
-        .. events.Where(seen => !TellsCause(seen))
-            .Select(seen => seen with { Facts = seen.Facts?.ToDictionary(facts => facts.Key, facts => facts.Value.WithoutCause()) }),
-    ];
+        [.. events.Where(seen => !TellsCause(seen)).Select(WithoutCause)];
 
     /// <summary>Returns whether the event reveals the cause or another participant's diagnosis.</summary>
     public static bool TellsCause(TimelineEvent seen) => Causes.Contains(seen.Kind);
 
+    /// <summary>A cluster's state may be Recovering, so such an event keeps only its facts.</summary>
+    private static TimelineEvent WithoutCause(TimelineEvent seen)
+    {
+        seen = seen with { Facts = seen.Facts?.ToDictionary(facts => facts.Key, facts => facts.Value.WithoutCause()) };
+        return seen.Kind == EventKind.State ? seen with { Text = "", Value = null, State = null } : seen;
+    }
+
     private static string CauseOf(string? cluster) => $"{cluster ?? "a cluster"} is not healthy";
 
-    private static SiteMarks Observed(SiteMarks marks) =>
-        (marks.Symptom == Symptom.RecoveryFlag ? marks with { Symptom = null, NoticedAs = null } : marks) with { IsTold = false };
+    private static SiteMarks Observed(SiteMarks marks)
+    {
+        marks = marks with { IsTold = false };
+        return marks.Symptom is Symptom.RecoveryFlag or Symptom.RecState ? marks with { Symptom = null, NoticedAs = null } : marks;
+    }
 }

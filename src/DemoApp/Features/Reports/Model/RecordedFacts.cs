@@ -59,7 +59,7 @@ internal sealed record RecordedFacts(
     public bool IsSameAs(RecordedFacts other) =>
         Pods.SequenceEqual(other.Pods) && Faults.SequenceEqual(other.Faults) && this == other with { Pods = Pods, Faults = Faults };
 
-    public RecordedFacts WithoutCause() => From(ToFacts("").WithoutCause());
+    public RecordedFacts WithoutCause() => From(ToFacts("").WithoutCause()) with { Rec = null };
 }
 
 /// <param name="Name">The rec's name.</param>
