@@ -90,6 +90,7 @@ internal static class Screens
         new(PageKind.TeamsDrill, "drill-hints"), new(PageKind.TeamsDrill, "drill-revealed", "own-finding", ClaimFirstFindingAsync),
         new(Stage, "drill-revealed", "answer", RevealAnswerAsync),
         new(PageKind.SampleReplay, "start"), new(PageKind.SampleReplay, "start", "watch", page => SeekAsync(page, seconds: 44)),
+        new(PageKind.SampleReplay, "start", "end", page => page.Page.Keyboard.PressAsync("End")),
         new(PageKind.Replay, "desk-run", "end", page => page.Page.Keyboard.PressAsync("End")),
     ];
 

@@ -1388,6 +1388,7 @@ export interface components {
             sites: components["schemas"]["SiteReport"][];
             start: components["schemas"]["ClusterStart"][];
             status: string;
+            takeaways?: string[] | null;
             waits?: (components["schemas"]["OutageWaits"] | (never | null)) | null;
             writeCoverage?: (components["schemas"]["WriteCoverage"] | (never | null)) | null;
             writes?: (components["schemas"]["WritesReport"] | (never | null)) | null;

@@ -4,16 +4,20 @@ import { createBands } from "../shared/bands.js";
 import { createDiagram } from "../shared/diagram.js";
 import { clockOf } from "../shared/format.js";
 import { SEEN_S, answersAt, captionAt, feedAt, historyOfRun, momentOf, momentsOf, spanOf, stopsOf } from "./replay-state.js";
+import { drawClosing } from "./replay-closing.js";
 import { startKeys } from "./replay-keys.js";
 import { createPlayer } from "./replay-player.js";
 import { createRecord } from "./replay-record.js";
 import { createTrack } from "./replay-track.js";
-import { showCaption } from "../stage/stage-acts.js";
+import { CLOSING_CAPTION, showCaption } from "../stage/stage-acts.js";
 import { startThemes } from "../stage/stage-theme.js";
 import { keepScreenAwake } from "../stage/stage-wake-lock.js";
 import { createWall, MAX_TILES } from "../stage/stage-wall.js";
 import { refreshWords } from "../shared/audience.js";
 import { rooted } from "../shared/root.js";
+
+/** The takeaways come this long after the recording's end, so that the slider and the clicker can stop at both. */
+const CLOSING_S = 0.2;
 
 const part = (id) => document.getElementById(id);
 const wall = createWall(part("wall"), part("wall-words"));
@@ -36,11 +40,14 @@ function begin(report, isSample) {
   name(report, site);
   if (isSample) markAsSample();
   part("controls").hidden = part("record").hidden = false;
-  Object.assign(part("slider"), { min: span.from, max: span.to });
+  drawClosing(part("closing"), report, site);
+  const stops = stopsOf(report, history);
+  if (report.takeaways) stops.push(span.to + CLOSING_S);
+  Object.assign(part("slider"), { min: span.from, max: stops.at(-1) });
   createTrack({ track: part("track"), marks: part("marks") }, { report, site, span, moments });
   const showRecord = createRecord({ charts: part("charts"), events: part("events") }, { report, span });
   const player = createPlayer({
-    span, stops: stopsOf(report, history), speed: () => Number(part("speed").value),
+    span: { ...span, to: stops.at(-1) }, stops, speed: () => Number(part("speed").value),
     onMove(offset) {
       show({ report, history, span }, offset);
       showRecord(offset);
@@ -70,14 +77,16 @@ function markAsSample() {
   part("report").href = rooted("/report");
 }
 
-function show({ report, history, span }, offset) {
+function show({ report, history, span }, position) {
+  const isClosing = position > span.to, offset = Math.min(position, span.to);
   const now = momentOf(report, offset), feed = feedAt(report, history, now);
-  showCaption(head, captionAt(report, history, offset));
+  part("closing").hidden = !isClosing;
+  showCaption(head, isClosing ? CLOSING_CAPTION : captionAt(report, history, offset));
   diagram.update(feed, now, { history });
   bands.update(feed, now, { history });
   const answers = answersAt(report, offset, SEEN_S);
   wall.show({ tiles: answers.slice(0, MAX_TILES) }, refreshWords(answers, SEEN_S));
-  part("slider").value = offset;
+  part("slider").value = position;
   part("slider").setAttribute("aria-valuetext", `${clockOf(offset)} from the break`);
   setText(part("clock"), `${clockOf(offset)} of ${clockOf(span.to)}`);
 }

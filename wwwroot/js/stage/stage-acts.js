@@ -19,6 +19,7 @@ const SUMMARIES = {
 };
 const ACTS = Object.keys(TITLES);
 const SIGN_IN = "The clicker cannot control the story from this browser. Sign in at /admin here, or click into the console.";
+export const CLOSING_CAPTION = { act: "closing", title: "Takeaways", headline: "Three things to take home", text: "" };
 const SIGN_IN_MS = 6000, WAIT_MS = 4000;
 
 /** Returns the act that is `step` acts away, and wraps around. */
@@ -57,7 +58,7 @@ export function createStageActs(head) {
 
   function currentCaption() {
     if (lesson !== null) return { act: "lesson", title: "Lesson", headline: lesson.headline, text: lesson.text };
-    if (closing) return { act: "closing", title: "Takeaways", headline: "Three things to take home", text: "" };
+    if (closing) return CLOSING_CAPTION;
     const shown = told === now ? caption : previewOf(told, caption);
     return { ...shown, text: `${shown.text} ${remark()}`.trim() };
   }

@@ -5,6 +5,7 @@ using DemoApp.Features.Applications;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Strategies;
 using DemoApp.Features.Talk.Guidance;
+using DemoApp.Features.Talk.Lessons;
 using DemoApp.Platform.Files;
 
 namespace DemoApp.Features.Reports.Model;
@@ -55,6 +56,10 @@ internal sealed record Report(
     [Derived, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public HeadlineFigures? Headline { get; init; }
 
+    /// <summary>The sentences to remember. Only a finished cluster recovery outside a lesson has them. They are derived on reading.</summary>
+    [Derived, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<string>? Takeaways { get; init; }
+
     /// <summary>The id of the lesson that has caused the run, such as lose-one-pod. It is absent for other runs.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Lesson { get; init; }
@@ -96,8 +101,12 @@ internal sealed record Report(
     public bool IsAbout(IEnumerable<string> clusters, string mode) =>
         Mode == mode && Sites.Select(site => site.Site).ToHashSet().SetEquals(clusters);
 
-    public ReportSummary Summarize() =>
-        new(Id, Mode, Status, BeganAt, EndedAt, Ended, Cause, By, [.. Start.Select(cluster => cluster.Name)], CauseLabel, EndReason);
+    /// <summary>A lesson's break has the same cause as the talk's, so its label in a list names the lesson.</summary>
+    public ReportSummary Summarize()
+    {
+        var label = LessonScript.Find(Lesson) is { } lesson ? $"{CauseLabel}, in the lesson “{lesson.Title}”" : CauseLabel;
+        return new(Id, Mode, Status, BeganAt, EndedAt, Ended, Cause, By, [.. Start.Select(cluster => cluster.Name)], label, EndReason);
+    }
 
     /// <summary>The site whose outage it is: the first that broke.</summary>
     public SiteReport? FirstBroken() => Sites.Where(site => site.Times.BrokenAt is not null).MinBy(site => site.Times.BrokenAt);
