@@ -87,6 +87,10 @@ public sealed class RestartedRunTests
         await RequestAsync(200, TestdbRoute.Federated);
         Write("anna", 4, found: 3);
         await lab.RunAsync(new RepairRequest(Scenario.A));
+        // The clock stands still here, or it could end the run before the recorder has heard of the repair's end.
+        await Until.SeenAsync(
+            "the repair's event", () => lab.Replica.Get<EventLog>().After(0).Last(change => change.Kind == EventKind.Operation),
+            change => change is { Operation: RepairKind, Status: OperationStatus.Succeeded });
         await lab.UntilAsync("the end of the run", () => lab.Replica.Get<RunBook>().Current is null);
         return (await lab.Replica.Get<ReportShelf>().CurrentAsync(Ct))!;
 
