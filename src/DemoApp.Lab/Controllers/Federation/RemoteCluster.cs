@@ -80,7 +80,8 @@ internal sealed partial class RemoteCluster : IAsyncDisposable
             }
             connection = new RemoteConnection(kubeconfig.CreateClient(), local, Saw);
         }
-        catch (Exception e) when (e is KubeConfigException or YamlException or FormatException or ArgumentException or CryptographicException)
+        catch (Exception e)
+            when (e is KubeConfigException or YamlException or FormatException or ArgumentException or CryptographicException)
         {
             // Mended by a change of the Secret, not by trying again.
             Log.NotConnected(logger, name, e.Message);

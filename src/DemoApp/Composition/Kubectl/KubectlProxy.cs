@@ -41,7 +41,7 @@ internal static class KubectlProxy
         }
 
         var client = app.Services.GetRequiredKeyedService<HttpMessageInvoker>(Prefix);
-        // "kubectl get --raw" drops the path of its server, so its token also arrives outside the prefix.
+        // In older versions, "kubectl get --raw" drops the path of its server, so its token also arrives outside the prefix.
         app.MapWhen(http => http.Request.Path.StartsWithSegments(Prefix) || HasToken(http.Request, lab), branch =>
         {
             branch.Use((http, next) => AdmitAsync(http, next, lab));

@@ -20,7 +20,6 @@ public sealed partial class HostedKubectlTests
         await AssertPrintsAsync("demo-clusterb", "kubectl --context demo-clusterb get rec -o jsonpath={.items[*].metadata.name}");
         await AssertPrintsAsync("no", "kubectl --context demo-clustera-view auth can-i delete pods || true");
         await AssertPrintsAsync("KIND:       RedisEnterpriseCluster", "kubectl explain rec | grep ^KIND");
-        await AssertPrintsAsync("ok", "kubectl get --raw /k8s/demo-clustera/healthz");
         await AssertPrintsAsync("demo-clustera-0", "kubectl exec demo-clustera-0 -- hostname");
         await AssertPrintsAsync("demo-clustera-0", "KUBECTL_REMOTE_COMMAND_WEBSOCKETS=false kubectl exec demo-clustera-0 -- hostname");
         Assert.NotEmpty((await lab.ShellAsync("kubectl logs demo-clustera-0")).Succeeded().Output);

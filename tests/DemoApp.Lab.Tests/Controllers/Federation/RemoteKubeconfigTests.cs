@@ -40,7 +40,9 @@ public sealed class RemoteKubeconfigTests
     private static string Compose(string cluster, string user) => $$$"""
         current-context: second
         contexts: [{name: first, context: {cluster: a, user: a}}, {name: second, context: {cluster: b, user: b}}]
-        clusters: [{name: a, cluster: {server: 'https://127.0.0.1:7443'}}, {name: b, cluster: {server: 'https://127.0.0.1:7444', {{{cluster}}} }}]
+        clusters:
+        - {name: a, cluster: {server: 'https://127.0.0.1:7443'}}
+        - {name: b, cluster: {server: 'https://127.0.0.1:7444', {{{cluster}}} }}
         users: [{name: a, user: {token: other}}, {name: b, user: { {{{user}}} }}]
         """;
 }
