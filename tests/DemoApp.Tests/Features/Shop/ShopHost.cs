@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 using DemoApp.Features.Applications;
 using DemoApp.Features.Audience;
 using DemoApp.Features.Shop;
+using DemoApp.Features.Shop.Writes;
 using DemoApp.Platform.Edge;
 using DemoApp.Platform.Errors;
 using DemoApp.Redis;
@@ -20,6 +21,9 @@ namespace DemoApp.Tests.Features.Shop;
 /// <summary>The shop, testdb and the failures on Kestrel, with nothing else of the application.</summary>
 internal sealed partial class ShopHost : IAsyncDisposable
 {
+    /// <summary>A setting of this host only. It names the demo for the <see cref="CookieKey"/>.</summary>
+    public const string DemoSetting = "Demo";
+
     private readonly WebApplication app;
     private readonly SocketsHttpHandler handler = new() { AllowAutoRedirect = false };
 
@@ -44,6 +48,8 @@ internal sealed partial class ShopHost : IAsyncDisposable
 
     public AudienceSnapshot Audience => app.Services.GetRequiredService<AudienceView>().Current;
 
+    public long CheckedWrites => app.Services.GetRequiredService<AudienceView>().CountChecked(since: DateTimeOffset.MinValue);
+
     public RoomNotice Notice => app.Services.GetRequiredService<RoomNotice>();
 
     public TestdbSites Sites => app.Services.GetRequiredService<TestdbSites>();
@@ -62,6 +68,7 @@ internal sealed partial class ShopHost : IAsyncDisposable
         builder.Configuration.AddInMemoryCollection(settings.Select(s => KeyValuePair.Create(s.Key, s.Value)));
         builder.Services.AddRouting().AddSingleton<TimeProvider, ShiftedClock>();
         builder.Services.AddApplications();
+        builder.Services.AddSingleton(new CookieKey("a secret of all replicas", builder.Configuration[DemoSetting] ?? "the first lab"));
         builder.Services.AddAudience(builder.Configuration).AddShop(builder.Configuration).AddTestdb(builder.Configuration).AddFailures();
         var app = builder.Build();
         app.UseSecurityHeaders();

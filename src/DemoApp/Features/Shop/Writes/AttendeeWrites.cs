@@ -9,7 +9,7 @@ using DemoApp.Redis;
 namespace DemoApp.Features.Shop.Writes;
 
 /// <summary>Numbers each write of an attendee, acknowledges it once testdb has replied, and reports which writes a database has.</summary>
-internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, TestdbOptions testdb, TimeProvider time)
+internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, CookieKey key, TestdbOptions testdb, TimeProvider time)
 {
     private readonly ImmutableArray<string> ownEndpoints = [.. testdb.Sites.Select(site => site.Access.Endpoint)];
     private readonly bool isSingleServer = testdb.Sites is [{ Settings.Kubernetes: false }];
@@ -64,6 +64,8 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
         var seen = ImmutableArray.CreateBuilder<WriteRecord>(marks.Length);
         var isOwnDatabase = route.Endpoint == ownEndpoints[write.Here];
         var isCheck = !write.IsFromFrame && write.Claims.Any(claim => claim.LatestCount > 0);
+        var doubts = write.Session.Doubts;
+        var viewer = write.Doubt is null ? write.Attendee : doubts.Unchecked;
         foreach (var (index, claim) in write.Claims.Index())
         {
             // This request's own write is in no claim yet, and went to this database.
@@ -80,10 +82,15 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
                     IsCheck = isCheck,
                     IsOnlyCopy = isSingleServer,
                 };
-                seen.Add(roster.See(write.Attendee, sight));
+                seen.Add(roster.See(viewer, sight));
             }
         }
-        return new(seen.DrainToImmutable(), write.Claims.Any(claim => claim.HasEarlier));
+        var report = new WriteReport(seen.DrainToImmutable(), write.Claims.Any(claim => claim.HasEarlier));
+        if (write.Doubt is { } doubt && report.Here == report.Writes)
+        {
+            doubts.Clear(doubt);
+        }
+        return report;
     }
 
     private static BadHttpRequestException OverQuota(HttpContext context, string advice)
@@ -105,8 +112,8 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
 
     private AttendeeWrite CreateWrite(HttpContext context, TestdbSite site, string id, Attendee attendee, bool isChange)
     {
-        var cookie = ClaimCookie.Read(context.Request, id);
-        var (claims, here) = MergeClaims(cookie, attendee, site);
+        var cookie = ClaimCookie.Read(context.Request, id, key);
+        var (claims, here, doubt) = MergeCookie(cookie, attendee, site);
         // Refreshing during an outage stores nothing, and must not use up the room's quota.
         if (!site.IsBreakerOpen)
         {
@@ -115,11 +122,26 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
 
         var write = new AttendeeWrite(id, attendee, claims, here)
         {
+            Doubt = doubt,
             HasOlderMarks = cookie.IsOlder,
             IsFromFrame = context.Request.IsFromFrame(),
         };
         context.Response.OnStarting(() => FinishAsync(context, write));
         return write;
+    }
+
+    private (Claim[] Claims, int Here, long? Doubt) MergeCookie(ClaimCookie cookie, Attendee attendee, TestdbSite site)
+    {
+        var doubts = CartSession.For(attendee).Doubts;
+        lock (doubts.Gate)
+        {
+            if (cookie.IsDoubtful)
+            {
+                doubts.Raise();
+            }
+            var (claims, here) = MergeClaims(cookie, attendee, site);
+            return (claims, here, doubts.Open);
+        }
     }
 
     /// <summary>Merges the cookie into what this process knows of the attendee, and issues the next write's number at this site.</summary>
@@ -148,7 +170,7 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
     /// <summary>An error page sets the cookie too, so that no other replica issues the failed write's number again.</summary>
     private Task FinishAsync(HttpContext context, AttendeeWrite write)
     {
-        ClaimCookie.Give(context, write);
+        ClaimCookie.Give(context, write, key);
         if (!context.RequestAborted.IsCancellationRequested && !write.IsFromFrame)
         {
             write.Attendee.Answered(Outcomes.Of(context.Response.ShownStatus()), write.Site, time.GetUtcNow());

@@ -7,32 +7,51 @@ namespace DemoApp.Features.Shop.Writes;
 /// <summary>
 /// The attendee's own evidence, which outlives the application and every database. It expires before the marks that it is compared with.
 /// <code>
-/// 0123abcd.2.site-a:7.site-b:9.site-b~1-4~6-9.site-b!3-1767225600000
+/// 0123abcd.2.!5f3a9c01.site-a:7.site-b:9.site-b~1-4~6-9.site-b!3-1767225600000.~SIGNATURE
 /// </code>
-/// That is the start of the cart's cookie, the version of the marks' keys, and each site's last number. If a write has failed, the
-/// acknowledged ranges follow. After "!" come the number and time of the oldest change of the cart, by which any replica notices an evicted
-/// cart. Earlier releases skip the parts that they do not know, and leave them out when they write.
+/// That is the start of the cart's cookie, the version of the marks' keys, the <see cref="CookieKey.Scope"/>, and each site's last number.
+/// If a write has failed, the acknowledged ranges follow. After a site's "!" come the number and time of the oldest change of the cart, by
+/// which any replica notices an evicted cart. A release skips the parts that it does not know, and leaves them out when it writes.
 /// </summary>
 internal sealed class ClaimCookie(string[] parts)
 {
     private const string Name = "writes";
     private const string Version = "2";
+    private const string BeforeScope = ".!";
+    private const string BeforeSignature = ".~";
     private const int Prefix = 8;
     private static readonly TimeSpan Life = TimeSpan.FromDays(1);
 
     /// <summary>Whether the first release wrote the cookie, and perhaps marks under its own keys.</summary>
     public bool IsOlder { get; } = parts.Length > 0 && !parts.Contains(Version);
 
+    /// <summary>Whether it claims writes without a valid signature.</summary>
+    public bool IsDoubtful { get; private init; }
+
+    /// <summary>Its writes went to another demo's databases. Only its last numbers count, so that no number is issued twice.</summary>
+    private bool IsOfOtherDemo { get; init; }
+
     /// <summary>A cookie of another cart claims nothing.</summary>
-    public static ClaimCookie Read(HttpRequest request, string id)
+    public static ClaimCookie Read(HttpRequest request, string id, CookieKey key)
     {
-        var parts = CookieText.Find(request, Name).ToString().Split('.');
-        return new(parts.Length >= 2 && parts[0] == id[..Prefix] ? parts : []);
+        var text = CookieText.Find(request, Name).ToString();
+        var parts = text.Split('.');
+        if (parts.Length < 2 || parts[0] != id[..Prefix])
+        {
+            return new([]);
+        }
+        if (Array.Exists(parts, part => part is ['!', ..] && key.IsOtherDemo(part.AsSpan(1))))
+        {
+            return new(parts) { IsOfOtherDemo = true };
+        }
+        var isSigned = text.Split(BeforeSignature) is [var signed, var signature] && key.Verify(id, signed, signature);
+        return new(parts) { IsDoubtful = !isSigned };
     }
 
-    public static void Give(HttpContext context, AttendeeWrite write)
+    public static void Give(HttpContext context, AttendeeWrite write, CookieKey key)
     {
-        var text = new StringBuilder(write.Id[..Prefix], capacity: 128).Append(write.HasOlderMarks ? "" : $".{Version}");
+        var text = new StringBuilder(write.Id[..Prefix], capacity: 160).Append(write.HasOlderMarks ? "" : $".{Version}");
+        text.Append(BeforeScope).Append(key.Scope);
         foreach (var claim in write.CurrentClaims().Where(claim => claim.Issued > 0))
         {
             text.Append(CultureInfo.InvariantCulture, $".{claim.Site}:{claim.Issued}");
@@ -46,12 +65,20 @@ internal sealed class ClaimCookie(string[] parts)
                 text.Append(CultureInfo.InvariantCulture, $".{claim.Site}!{change.Number}-{change.At}");
             }
         }
-        CookieText.Give(context, Name, text.ToString(), Life);
+        var value = text.ToString();
+        // The doubts are read after the claims, so a doubtful cookie that was merged meanwhile is never signed.
+        if (write.Session.Doubts.Open is null)
+        {
+            value += BeforeSignature + key.Sign(write.Id, value);
+        }
+        CookieText.Give(context, Name, value, Life);
     }
 
+    /// <summary>Only a claimed write counts, because a later one would be signed before any page has looked for it.</summary>
     public NumberedChange? OldestChangeAt(string site)
     {
         if (After(site + "!")?.Split('-') is [var first, var second] && ParseNumber(first) is { } number
+            && ClaimAt(site).Contains(new(number, number))
             && long.TryParse(second, NumberStyles.None, CultureInfo.InvariantCulture, out var at))
         {
             return new(number, at);
@@ -64,6 +91,10 @@ internal sealed class ClaimCookie(string[] parts)
         if (ParseNumber(After(site + ":")) is not { } issued)
         {
             return Claim.None(site);
+        }
+        if (IsOfOtherDemo)
+        {
+            return new(site, issued, []);
         }
         if (After(site + "~") is not { } ranges)
         {

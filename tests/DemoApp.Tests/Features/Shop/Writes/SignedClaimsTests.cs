@@ -1,0 +1,131 @@
+using System.Net;
+using System.Text.RegularExpressions;
+using DemoApp.Features.Audience;
+using Xunit;
+
+namespace DemoApp.Tests.Features.Shop.Writes;
+
+/// <summary>Only a cookie that this demo has signed can make the room's figures count a write as missing.</summary>
+public sealed class SignedClaimsTests
+{
+    private static readonly (string, string?) LostAtOnce = ("Audience:LostAfter", "00:00:00.0000001");
+
+    [Theory]
+    [InlineData("site-a:3", "site-a:20", "2 of your 22 writes")]
+    [InlineData("site-a:3(.*)\\.~.*", "site-a:20$1", "2 of your 22 writes")]
+    [InlineData("site-a:3", "site-a:3.site-b:9", "2 of your 14 writes")]
+    [InlineData("\\.~.*", "", "2 of your 5 writes")]
+    public async Task Cookie_EditedOrUnsigned_ServesItsOwner_AndNoReplicaCountsItsWritesAsChecked(
+        string pattern, string replacement, string sentence)
+    {
+        await using var redis = await TestdbServer.StartAsync();
+        await using var first = await ShopHost.ServingAsync(redis.Port, LostAtOnce);
+        await using var second = await ShopHost.ServingAsync(redis.Port, LostAtOnce);
+        second.Cookies = first.Cookies;
+        await first.GetAsync("/");
+        for (var change = 0; change < 3; change++)
+        {
+            await first.PostAsync("/sites/site-a/cart", ("product", "mug"));
+        }
+        await DeleteMarksAsync(redis);
+
+        Edit(first, pattern, replacement);
+
+        await first.GetAsync("/");
+        Assert.Contains(sentence, (await first.GetAsync("/")).Body, StringComparison.Ordinal);
+        await second.GetAsync("/");
+        await second.GetAsync("/");
+        Assert.Equal((new WriteCounts(5, 0, 0, 0), 0), (first.Audience.Writes, first.CheckedWrites));
+        Assert.Equal((new WriteCounts(2, 0, 0, 0), 0), (second.Audience.Writes, second.CheckedWrites));
+    }
+
+    [Fact]
+    public async Task Cookie_EditedInAnyWay_AddsNoMissingWrite()
+    {
+        await using var redis = await TestdbServer.StartAsync();
+        await using var host = await ShopHost.ServingAsync(redis.Port, LostAtOnce);
+        for (var seed = 0; seed < Seeds.Count(few: 25, many: 300); seed++)
+        {
+            var random = new Random(seed);
+            host.Cookies.Add(host.Client.BaseAddress!, new Cookie("cart", $"{seed + 1:x8}{0:x24}", "/"));
+            for (var step = 0; step < 8; step++)
+            {
+                await (random.Next(3) == 0 ? host.PostAsync("/sites/site-a/cart", ("product", "mug")) : (Task)host.GetAsync("/"));
+                var number = random.Next(1, 9);
+                (string Pattern, string Replacement)[] edits =
+                [
+                    ("site-a:[0-9]+", $"site-a:{number}"), ("\\.2\\.", $".2.site-b:{number}."), ("\\.2\\.", $".2.site-a!{number}-1."),
+                    ("\\.2\\.", $".2.site-a~1-{number}."), ("\\.2\\.", "."), ("\\.~.*", ""), ("\\.![0-9a-f]+", ".!00000000"),
+                ];
+                if (random.Next(3) == 0)
+                {
+                    var (pattern, replacement) = edits[random.Next(edits.Length)];
+                    Edit(host, pattern, replacement);
+                }
+            }
+            var writes = host.Audience.Writes;
+            Assert.Equal((seed, 0, 0), (seed, writes.NotHere, writes.Lost));
+        }
+    }
+
+    [Fact]
+    public async Task Cookie_WithoutASignature_IsSignedOnceAllItsWritesWereFound()
+    {
+        await using var redis = await TestdbServer.StartAsync();
+        await using var host = await ShopHost.ServingAsync(redis.Port);
+        await host.PostAsync("/sites/site-a/cart", ("product", "mug"));
+        Edit(host, "\\.~.*", "");
+        Assert.Contains("Both of your writes are here.", (await host.GetAsync("/")).Body, StringComparison.Ordinal);
+        Assert.Equal(0, host.CheckedWrites);
+
+        await DeleteMarksAsync(redis);
+        await host.GetAsync("/");
+
+        Assert.Equal((3, 1), (host.CheckedWrites, host.Audience.Writes.NotHere));
+    }
+
+    [Fact]
+    public async Task Cookie_OfAnotherReplica_IsChecked()
+    {
+        await using var redis = await TestdbServer.StartAsync();
+        await using var first = await ShopHost.ServingAsync(redis.Port);
+        await using var second = await ShopHost.ServingAsync(redis.Port);
+        second.Cookies = first.Cookies;
+        await first.PostAsync("/sites/site-a/cart", ("product", "mug"));
+        await DeleteMarksAsync(redis);
+
+        await second.GetAsync("/");
+
+        Assert.Equal(2, second.CheckedWrites);
+    }
+
+    [Fact]
+    public async Task Writes_OfAnotherLab_AreNotMissingInThisOne()
+    {
+        await using var firstRedis = await TestdbServer.StartAsync();
+        await using var secondRedis = await TestdbServer.StartAsync();
+        await using var first = await ShopHost.ServingAsync(firstRedis.Port);
+        await using var second = await ShopHost.ServingAsync(secondRedis.Port, (ShopHost.DemoSetting, "another lab"));
+        second.Cookies = first.Cookies;
+        await first.PostAsync("/sites/site-a/cart", ("product", "mug"));
+        await first.OrderAsync();
+
+        var page = (await second.GetAsync("/")).Body;
+
+        Assert.Contains("Your write is here.", page, StringComparison.Ordinal);
+        Assert.DoesNotContain("missing", page, StringComparison.Ordinal);
+        Assert.Contains("All 4 of your writes are here.", (await first.GetAsync("/")).Body, StringComparison.Ordinal);
+    }
+
+    private static void Edit(ShopHost host, string pattern, string replacement)
+    {
+        var cookie = host.Cookies.GetCookies(host.Client.BaseAddress!)["writes"]!;
+        host.Cookies.Add(host.Client.BaseAddress!, new Cookie("writes", Regex.Replace(cookie.Value, pattern, replacement), "/"));
+    }
+
+    private static async Task DeleteMarksAsync(IShopDatabase redis)
+    {
+        using var testdb = await redis.ConnectAsync();
+        await testdb.GetDatabase().KeyDeleteAsync(Assert.Single(testdb.GetServers()[0].Keys(pattern: "shop:writes:*")));
+    }
+}
