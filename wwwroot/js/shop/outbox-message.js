@@ -13,13 +13,13 @@ const READING_MS = 5000;
 /**
  * @param {Tap[]} all in the order in which they were made
  * @param {number} now
- * @param {string[]} cancelled The orders that the server has cancelled since it confirmed them. The page has a notice of those.
+ * @param {string[]} notPlaced The confirmed orders that are now cancelled or missing. The page has a notice of those.
  * @returns {{ text: string, isTrouble: boolean }}
  */
-export function summarize(all, now, cancelled = []) {
+export function summarize(all, now, notPlaced = []) {
   const taps = all.filter((tap) => tap.outcome || now - tap.at >= GRACE_MS);
   const current = taps.filter((tap) => tap.outcome && !isOutdated(tap, taps, now)
-    && !cancelled.some((order) => order === tap.outcome?.order));
+    && !notPlaced.some((order) => order === tap.outcome?.order));
   const dropped = current.filter((tap) => tap.outcome?.outcome === "dropped");
   const answered = current.filter((tap) => !dropped.includes(tap));
   const changes = answered.filter((tap) => tap.outcome?.done && !isOrder(tap));

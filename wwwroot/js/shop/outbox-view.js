@@ -19,7 +19,7 @@ export function followOutbox() {
 
 export function showOutbox() {
   if (!outbox) return;
-  const message = summarize(outbox.taps(), Date.now(), document.getElementById("served")?.dataset.cancelled?.split(" "));
+  const message = summarize(outbox.taps(), Date.now(), document.getElementById("served")?.dataset.notPlaced?.split(" "));
   showsServersMessage &&= message.text === "" && performance.now() < READING_MS;
   if (!showsServersMessage) showMessage(message);
 }

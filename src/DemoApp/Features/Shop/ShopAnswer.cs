@@ -18,9 +18,12 @@ namespace DemoApp.Features.Shop;
 /// <param name="Route">The same as servedBy.service.</param>
 /// <param name="TestdbMs">The round trip of the attempt that succeeded, in milliseconds.</param>
 /// <param name="CancelledOrders">The numbers of the caller's orders that were cancelled since their last order.</param>
+/// <param name="MissingOrders">The numbers of the caller's confirmed orders that the database lacks. They may still arrive.</param>
+/// <param name="LastOrder">The caller's last order. It is null if they have none.</param>
 internal sealed record ShopAnswer(
     string Site, VisitsAnswer Visits, CartAnswer Cart, ImmutableArray<Order> Orders, WritesAnswer Writes, ServedBy ServedBy, string Route,
-    double TestdbMs, ImmutableArray<string> CancelledOrders, RequestFacts Request)
+    double TestdbMs, ImmutableArray<string> CancelledOrders, ImmutableArray<string> MissingOrders, OwnOrder? LastOrder,
+    RequestFacts Request)
 {
     /// <summary>The catalogue.</summary>
     public ImmutableArray<ProductAnswer> Products { get; } =
@@ -35,7 +38,9 @@ internal sealed record ShopAnswer(
         new(state.Route.Cluster, state.Route.Service, state.Route.Endpoint),
         state.Route.Service,
         Math.Round(state.Elapsed.TotalMilliseconds, 2),
-        state.CancelledOrders,
+        state.OwnOrders.Cancelled,
+        [.. state.OwnOrders.Missing.Select(order => order.Number)],
+        state.OwnOrders.Last,
         state.Request);
 }
 

@@ -7,6 +7,7 @@ namespace DemoApp.Features.Shop;
 /// <code>
 /// shop:visits:by-writer              sorted set: SITE|PROCESS, score its count, written with GT
 /// shop:orders                        sorted set: order, score its time in ms
+/// shop:orders:carts                  sorted set: the id of a cart, score the time of its last order, written with GT
 /// shop:cart:ID                       hash: one field a change
 /// shop:writes:{shop:cart:ID}:SITE    sorted set: number of the write, as member and score
 /// </code>
@@ -17,12 +18,13 @@ internal static class ShopKeys
 {
     public const string Visits = "shop:visits:by-writer";
     public const string Orders = "shop:orders";
+    public const string OrderCarts = "shop:orders:carts";
 
     /// <summary>Every write renews this expiry, because the key may be new: the database may have lost it.</summary>
     public static readonly TimeSpan Life = TimeSpan.FromDays(7);
 
     /// <summary>The patterns of all keys that grow with what attendees do.</summary>
-    public static readonly string[] AttendeeData = ["shop:cart:*", "shop:writes:*", Orders];
+    public static readonly string[] AttendeeData = ["shop:cart:*", "shop:writes:*", Orders, OrderCarts];
 
     public static RedisKey Cart(string id) => "shop:cart:" + id;
 

@@ -19,8 +19,7 @@ internal sealed record ShopState(ImmutableArray<SiteVisits> Visits, ImmutableArr
     /// <inheritdoc cref="CartLog.Version"/>
     public string CartVersion { get; init; } = "";
 
-    /// <summary>The numbers of the attendee's orders that were cancelled since their last order.</summary>
-    public ImmutableArray<string> CancelledOrders { get; init; } = [];
+    public OwnOrders OwnOrders { get; init; } = OwnOrders.None;
 
     public WriteReport Writes { get; init; } = WriteReport.None;
 

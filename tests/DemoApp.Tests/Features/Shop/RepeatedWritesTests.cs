@@ -284,7 +284,7 @@ public abstract partial class RepeatedWritesTests(Func<Task<IShopDatabase>> star
         await host.PostAsync("/sites/site-b/cart", ("action", "add"), ("product", "mug"));
         await host.OrderAsync(site: "site-b");
         var keys = testdb.GetServers()[0].Keys().ToList();
-        Assert.Equal(5, keys.Count);
+        Assert.Equal(6, keys.Count);
         foreach (var key in keys)
         {
             Assert.NotNull(await testdb.GetDatabase().KeyTimeToLiveAsync(key));

@@ -55,7 +55,9 @@ public sealed class WholeShopTests
               },
               "servedBy": { "cluster": "site-a", "service": "testdb", "endpoint": "127.0.0.1:{{redis.Port}}" },
               "route": "testdb",
-              "cancelledOrders": []
+              "cancelledOrders": [],
+              "missingOrders": [],
+              "lastOrder": { "number": "{{second.Order}}", "site": "site-a", "quantity": 9, "total": 801, "state": "Placed" }
             }
             """,
             shop, except: ["products", "testdbMs", "request"]);

@@ -30,6 +30,7 @@ internal sealed class CartBase
         }
         (At, Lines) = (entry.At, entry.Lines);
         OrderCount = CartLines.FindNumber(Lines.Span, "orders") ?? 0;
+        Digest = CartLines.FindNumber(Lines.Span, "digest") ?? 0;
         Since = CartLines.FindNumber(Lines.Span, "since") ?? 0;
         Cancellations = Encoding.UTF8.GetString(CartLines.Find(Lines.Span, "cancelled"u8)).Split('+', StringSplitOptions.RemoveEmptyEntries);
         var encoded = CartLines.Find(Lines.Span, "known"u8);
@@ -48,6 +49,9 @@ internal sealed class CartBase
 
     public long OrderCount { get; }
 
+    /// <inheritdoc cref="CartReplay.Digest"/>
+    public long Digest { get; }
+
     /// <summary>The time of the cart's first change. It is 0 in a base of an earlier release.</summary>
     public long Since { get; } = long.MaxValue;
 
@@ -60,7 +64,9 @@ internal sealed class CartBase
 
     public bool Remembers(long id) => Ids.Contains(id);
 
-    public bool Covers(CartEntry entry) => entry.At < horizon || Remembers(entry.Id);
+    public bool HasForgotten(long at) => at < horizon;
+
+    public bool Covers(CartEntry entry) => HasForgotten(entry.At) || Remembers(entry.Id);
 
     /// <summary>Returns the field that replaces this base and the given changes.</summary>
     public HashEntry Add(IReadOnlyList<CartEntry> changes, string state, long since)

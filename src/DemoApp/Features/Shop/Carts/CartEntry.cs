@@ -19,11 +19,12 @@ internal enum CartEntryKind
 /// <code>
 /// {ms}@{request}:a:mug:2 = ms                                      add two mugs
 /// {ms}@{request}:s:mug:2 = ms                                      set their number; 0 removes them
-/// {ms}@{request}:o       = ms|mug:2,after:3,sold-mug:1,site:NAME   an order, which knew of three earlier orders and one sold mug
+/// {ms}@{version}:o       = ms|mug:2,after:3,sold-mug:1,told:…,site:NAME
+///                                                                  an order, which knew of three earlier orders and one sold mug
 /// base:{ms}              = mug:2,…                                 see CartBase
 /// </code>
 /// A request that is resent gets a field of its own, because Active-Active would overwrite the first time with the second. Earlier releases
-/// wrote no <c>{ms}@</c>, <c>after</c>, <c>sold-</c> or <c>site</c>.
+/// wrote no <c>{ms}@</c>, <c>after</c>, <c>sold-</c>, <c>told</c> or <c>site</c>.
 /// </summary>
 /// <param name="Product">The index in the catalogue; -1 for an order or a base.</param>
 internal sealed record CartEntry(HashEntry Field, long At, CartEntryKind Kind, int Product, int Quantity, ReadOnlyMemory<byte> Lines)
@@ -35,6 +36,10 @@ internal sealed record CartEntry(HashEntry Field, long At, CartEntryKind Kind, i
 
     /// <summary>How many orders the cart had when this one was placed. Null for an order of an earlier release.</summary>
     public long? OrdersBefore => CartLines.FindNumber(Lines.Span, "after");
+
+    /// <summary>The cancelled orders that the page of this order named. Null for an order of an earlier release.</summary>
+    public string[]? ToldCancellations =>
+        CartLines.Find(Lines.Span, "told"u8) is { IsEmpty: false } told ? Encoding.UTF8.GetString(told).Split('+') : null;
 
     public static HashEntry ForChange(string request, CartChange change, long at) =>
         new($"{at}@{request}:{(change.Action == CartAction.Add ? 'a' : 's')}:{change.Product!.Id}:{change.Quantity}", at);

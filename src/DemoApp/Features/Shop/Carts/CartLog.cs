@@ -29,6 +29,7 @@ internal sealed class CartLog
         entries = ReadSortedEntries(fields);
         var latestBase = entries.FindLast(entry => entry.Kind == CartEntryKind.Base);
         start = new(latestBase);
+        LastOrder = entries.Where(entry => entry.Kind == CartEntryKind.Order).DistinctBy(order => order.Id).LastOrDefault();
         entries.RemoveAll(entry => entry.Kind == CartEntryKind.Base || start.Covers(entry));
 
         var seenIds = new HashSet<long>(entries.Count);
@@ -46,8 +47,14 @@ internal sealed class CartLog
     /// <summary>All orders so far, including the cancelled and the compacted ones.</summary>
     public long OrderCount => replay.OrderCount;
 
-    /// <summary>Identifies what an order would sell now. It is that order's request id, so all tabs and clicks place the same one.</summary>
-    public string Version => $"{XxHash3.HashToUInt64(Encoding.UTF8.GetBytes($"{OrderCount}|{Lines}")):x16}";
+    /// <summary>
+    /// Identifies what an order would sell now. It is that order's request id, so all tabs and clicks place the same order, and items that
+    /// were added separately get another.
+    /// </summary>
+    public string Version => $"{XxHash3.HashToUInt64(Encoding.UTF8.GetBytes($"{OrderCount}|{Lines}|{replay.Digest}")):x16}";
+
+    /// <summary>The latest order, even if it was cancelled. A compaction keeps its field, so that the page can always show it.</summary>
+    public CartEntry? LastOrder { get; }
 
     /// <summary>The orders since the base that were not cancelled.</summary>
     public IReadOnlyList<CartEntry> PlacedOrders => replay.PlacedOrders;
@@ -76,6 +83,9 @@ internal sealed class CartLog
 
     public bool Contains(long id) => start.Remembers(id) || changes.Exists(change => change.Id == id);
 
+    /// <summary>Whether a change of that time is too old for <see cref="Contains"/> to find it.</summary>
+    public bool HasForgotten(long at) => start.HasForgotten(at);
+
     /// <summary>Merges the changes before the given time into a new base. The newest stays, because the page confirms it.</summary>
     /// <returns>Null if the cart would not become shorter.</returns>
     public CartCompaction? Compact(long before)
@@ -83,6 +93,10 @@ internal sealed class CartLog
         List<CartEntry> merged = [.. changes.SkipLast(1).TakeWhile(change => change.At < before)];
         var keptIds = changes.Skip(merged.Count).Select(change => change.Id).ToHashSet();
         var keptNames = entries.Where(entry => keptIds.Contains(entry.Id)).Select(entry => entry.Field.Name);
+        if (LastOrder is not null)
+        {
+            keptNames = keptNames.Append(LastOrder.Field.Name);
+        }
         var mergedState = new CartReplay(start, merged).ToBaseText();
         var newBase = start.Add(merged, mergedState, EarliestTime);
         RedisValue[] obsolete = [.. fields.Select(field => field.Name).Except(keptNames.Append(newBase.Name))];

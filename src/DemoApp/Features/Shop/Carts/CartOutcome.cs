@@ -12,7 +12,7 @@ internal sealed record CartOutcome(
 {
     private const long ChangeMilliseconds = 10_000;
 
-    /// <summary>An order is marked for longer, because the attendee has to find it in the list.</summary>
+    /// <summary>An order is confirmed for longer, because the attendee may want to note its number.</summary>
     private const long OrderMilliseconds = 60_000;
 
     public static CartOutcome CartChanged { get; } =
@@ -28,7 +28,8 @@ internal sealed record CartOutcome(
     public static CartOutcome NoCookie { get; } =
         new("noCookie", false, "Your cart is still empty: it needs a cookie. Allow cookies, and try again.");
 
-    public static CartOutcome Ordered(string number) => new("ordered", true, $"Order {number} placed.", number);
+    public static CartOutcome Ordered(Orders.Order order) =>
+        new("ordered", true, $"Order {order.Number} placed. Total: ${order.Total}.", order.Number);
 
     /// <param name="quantity">The number added, or else the new quantity.</param>
     /// <param name="cart">The cart after the change.</param>
@@ -63,6 +64,6 @@ internal sealed record CartOutcome(
             return OfChange(newest.Kind == CartEntryKind.Add, Catalogue.Products[newest.Product], newest.Quantity, log.Cart);
         }
         // A cancelled order has a notice of its own.
-        return log.CancelledOrders.Contains(newest) ? null : Ordered(Orders.Order.NumberOf(cartId, newest.Request));
+        return log.CancelledOrders.Contains(newest) ? null : Ordered(Orders.Order.From(cartId, newest));
     }
 }

@@ -19,9 +19,11 @@ internal sealed class CartReplay
         this.start = start;
         Quantities = CartLines.Parse(start.Lines.Span);
         OrderCount = start.OrderCount;
+        Digest = start.Digest;
         Cancellations = [.. start.Cancellations];
         foreach (var change in changes)
         {
+            Digest ^= change.Id & long.MaxValue;
             switch (change.Kind)
             {
                 case CartEntryKind.Add:
@@ -45,23 +47,27 @@ internal sealed class CartReplay
     /// <inheritdoc cref="CartLog.OrderCount"/>
     public long OrderCount { get; }
 
+    /// <summary>Combines the ids of all changes, in any order. It tells two carts apart that only look alike.</summary>
+    public long Digest { get; }
+
     /// <inheritdoc cref="CartLog.PlacedOrders"/>
     public List<CartEntry> PlacedOrders { get; } = [];
 
     /// <inheritdoc cref="CartLog.Cancellations"/>
     public List<string> Cancellations { get; }
 
-    /// <summary>Returns what an order of the whole cart records: its lines, and the sales that it knows of.</summary>
+    /// <summary>Returns what an order of the whole cart records: its lines, and the sales and cancellations that it knows of.</summary>
     public string ToOrderText()
     {
         var sales = ProductsIn(Quantities).Select(product => $"{SoldName(product)}:{Sold(product)}");
-        return $"{CartLines.Text(Quantities)},after:{OrderCount},{string.Join(',', sales)}";
+        var told = Cancellations.Count > 0 ? string.Join('+', Cancellations) : "none";
+        return $"{CartLines.Text(Quantities)},after:{OrderCount},{string.Join(',', sales)},told:{told}";
     }
 
     /// <summary>Returns what a base records, so that a later replay can continue from here.</summary>
     public string ToBaseText()
     {
-        List<string> pairs = [CartLines.Text(Quantities), $"orders:{OrderCount}"];
+        List<string> pairs = [CartLines.Text(Quantities), $"orders:{OrderCount}", $"digest:{Digest}"];
         for (var product = 0; product < Quantities.Length; product++)
         {
             if (OrderCount > 0 && Sold(product) > 0)
@@ -108,9 +114,13 @@ internal sealed class CartReplay
             isSetSinceSale[product] = false;
         }
         PlacedOrders.Add(order);
-        if (order.OrdersBefore >= OrderCount)
+        if (order.ToldCancellations is { } told)
         {
-            // The page of this order knew of all earlier orders, so the attendee has seen their cancellations.
+            Cancellations.RemoveAll(told.Contains);
+        }
+        else if (order.OrdersBefore >= OrderCount)
+        {
+            // An order of an earlier release records only how many orders its page knew of.
             Cancellations.Clear();
         }
     }

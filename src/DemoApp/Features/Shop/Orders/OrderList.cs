@@ -10,7 +10,8 @@ internal static class OrderList
 
     public static Task AddAsync(IDatabaseAsync database, string cartId, CartEntry entry)
     {
-        if (Order.From(cartId, entry) is not { } order)
+        var order = Order.From(cartId, entry);
+        if (order.Site.Length == 0)
         {
             return Task.CompletedTask;
         }
@@ -18,7 +19,10 @@ internal static class OrderList
         return Task.WhenAll(
             database.SortedSetAddAsync(ShopKeys.Orders, order.ToMember(), entry.At, SortedSetWhen.NotExists),
             database.KeyExpireAsync(ShopKeys.Orders, ShopKeys.Life),
-            database.SortedSetRemoveRangeByRankAsync(ShopKeys.Orders, 0, -MaxOrders - 1));
+            database.SortedSetRemoveRangeByRankAsync(ShopKeys.Orders, 0, -MaxOrders - 1),
+            database.SortedSetAddAsync(ShopKeys.OrderCarts, cartId, entry.At, SortedSetWhen.GreaterThan),
+            database.KeyExpireAsync(ShopKeys.OrderCarts, ShopKeys.Life),
+            database.SortedSetRemoveRangeByRankAsync(ShopKeys.OrderCarts, 0, -MaxOrders - 1));
     }
 
     /// <summary>Adds the cart's orders, whose ZADD may have failed, and removes those that lost to a concurrent one.</summary>
@@ -27,6 +31,14 @@ internal static class OrderList
         .. log.PlacedOrders.Select(entry => AddAsync(database, cartId, entry)),
         .. CancelledMembers(cartId, log).Select(member => database.SortedSetRemoveAsync(ShopKeys.Orders, member)),
     ]);
+
+    /// <summary>Returns whether the top of the list has an order that the cart has cancelled, or lacks one that counts.</summary>
+    /// <param name="since">The top has every order of the list that is later than this time.</param>
+    public static bool Disagrees(RedisValue[] top, double since, string cartId, CartLog log)
+    {
+        var recent = log.PlacedOrders.Where(entry => entry.At > since);
+        return CancelledMembers(cartId, log).Intersect(top).Any() || Members(cartId, recent).Except(top).Any();
+    }
 
     /// <summary>Hides from a page what <see cref="RepairAsync"/> is about to remove.</summary>
     public static RedisValue[] WithoutCancelled(RedisValue[] members, string cartId, CartLog log) =>
@@ -37,5 +49,5 @@ internal static class OrderList
         Members(cartId, log.CancelledOrders).Except(Members(cartId, log.PlacedOrders));
 
     private static IEnumerable<RedisValue> Members(string cartId, IEnumerable<CartEntry> entries) =>
-        entries.Select(entry => Order.From(cartId, entry)).OfType<Order>().Select(order => order.ToMember());
+        entries.Select(entry => Order.From(cartId, entry).ToMember());
 }

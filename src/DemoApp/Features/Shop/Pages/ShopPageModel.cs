@@ -1,4 +1,5 @@
 using DemoApp.Features.Shop.Carts;
+using DemoApp.Features.Shop.Orders;
 using DemoApp.Platform;
 using DemoApp.Platform.Errors.Pages;
 using DemoApp.Redis;
@@ -20,6 +21,13 @@ public sealed class ShopPageModel
     internal ShopState State { get; }
 
     internal Cart Cart => State.Cart;
+
+    internal OwnOrders Own => State.OwnOrders;
+
+    internal bool IsLastOrderMissing => Own.Last is { State: OrderState.Missing };
+
+    /// <summary>The numbers of the confirmed orders that the page's script must no longer call placed.</summary>
+    internal string NotPlaced => string.Join(' ', Own.Cancelled.Concat(Own.Missing.Select(order => order.Number)));
 
     /// <summary>How often the page refreshes itself; 0 turns that off.</summary>
     internal int RefreshSeconds { get; init; }

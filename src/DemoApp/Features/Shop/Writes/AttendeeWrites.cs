@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using DemoApp.Features.Audience;
 using DemoApp.Features.Shop.Carts;
+using DemoApp.Features.Shop.Orders;
 using DemoApp.Platform.Edge;
 using DemoApp.Platform.Errors;
 using DemoApp.Redis;
@@ -120,13 +121,15 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Co
             quota.Count(attendee, isChange);
         }
 
+        var receipts = ReceiptCookie.Read(context.Request, id, key);
         var write = new AttendeeWrite(id, attendee, claims, here)
         {
             Doubt = doubt,
             HasOlderMarks = cookie.IsOlder,
             IsFromFrame = context.Request.IsFromFrame(),
+            Receipts = receipts,
         };
-        context.Response.OnStarting(() => FinishAsync(context, write));
+        context.Response.OnStarting(() => FinishAsync(context, write, receipts));
         return write;
     }
 
@@ -168,9 +171,14 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Co
     }
 
     /// <summary>An error page sets the cookie too, so that no other replica issues the failed write's number again.</summary>
-    private Task FinishAsync(HttpContext context, AttendeeWrite write)
+    private Task FinishAsync(HttpContext context, AttendeeWrite write, ImmutableArray<Receipt> heldReceipts)
     {
         ClaimCookie.Give(context, write, key);
+        // A slow page that has found nothing new must not overwrite the receipt of an order that overtook it.
+        if (!write.Receipts.SequenceEqual(heldReceipts))
+        {
+            ReceiptCookie.Give(context, write.Id, write.Receipts, key);
+        }
         if (!context.RequestAborted.IsCancellationRequested && !write.IsFromFrame)
         {
             write.Attendee.Answered(Outcomes.Of(context.Response.ShownStatus()), write.Site, time.GetUtcNow());

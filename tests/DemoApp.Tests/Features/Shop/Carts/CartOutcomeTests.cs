@@ -35,8 +35,8 @@ public abstract class CartOutcomeTests(Func<Task<IShopDatabase>> startDatabase)
         await host.OrderAsync();
         var order = Assert.Single((await host.ShopAsync()).GetProperty("orders").EnumerateArray()).GetProperty("number").GetString();
         var page = (await host.GetAsync("/")).Body;
-        Assert.Contains($"Order <code>{order}</code> placed", Strip(page), StringComparison.Ordinal);
-        Assert.Matches($"""<code>{order}</code>\s*<b class="yours">Your order</b>""", page);
+        Assert.Contains($"Order <code>{order}</code> placed. Total: $14.", Strip(page), StringComparison.Ordinal);
+        Assert.Matches($"""<code>{order}</code>\s*<b class="yours">Your order is placed</b>""", page);
         using var other = new HttpClient { BaseAddress = host.Client.BaseAddress };
         var theirs = await other.GetStringAsync(new Uri("/", UriKind.Relative), TestContext.Current.CancellationToken);
         Assert.Matches($@"<code>{order}</code>\s*<span", theirs);

@@ -11,6 +11,7 @@ public sealed class ConcurrentOrdersTests
 
     [Theory]
     [InlineData("a+mug a! b+lamp b! b+bell b!", 3, 0, "")]
+    [InlineData("a+lamp a! b+lamp b!", 2, 0, "")]
     [InlineData("a+mug a! b+mug b+lamp b!", 2, 0, "")]
     [InlineData("a+mug sync a=mug:0 a+lamp a! b!", 2, 0, "")]
     [InlineData("a+mug sync a! b!", 1, 0, "")]

@@ -3,6 +3,7 @@ using DemoApp.Features.Audience;
 using DemoApp.Features.Shop;
 using DemoApp.Features.Shop.Carts;
 using DemoApp.Features.Shop.Catalog;
+using DemoApp.Features.Shop.Orders;
 using DemoApp.Features.Shop.Pages;
 using DemoApp.Platform.Errors;
 using DemoApp.Redis;
@@ -20,6 +21,8 @@ public sealed class ShopScreenTests
 
     private static readonly DateTimeOffset Noon = new(2030, 5, 6, 12, 0, 0, TimeSpan.Zero);
     private static readonly SiteConfig[] Sites = [new(Home, "testdb-a:11069", null, null), new(Other, "testdb-b:11069", null, null)];
+
+    private static readonly Order Own = new("9B3F02D4", Home, 3, 76);
 
     private static readonly ShopState FirstVisit = new([new(Home, 1)], [], new(Home, TestdbRoute.Own, "testdb-a:11069"), TimeSpan.Zero)
     {
@@ -54,8 +57,9 @@ public sealed class ShopScreenTests
     public Task Shop_AfterAnOrder_HasItsText() => CheckAsync("order", new(Home, Sites, WithCart with
     {
         Cart = Cart.Empty,
-        LatestOrders = [new("9B3F02D4", Home, 3, 76), .. WithCart.LatestOrders],
-        News = CartOutcome.Ordered("9B3F02D4"),
+        LatestOrders = [Own, .. WithCart.LatestOrders],
+        OwnOrders = OwnOrders.None with { Last = OwnOrder.From(Own, OrderState.Placed) },
+        News = CartOutcome.Ordered(Own),
     }));
 
     [Fact]
@@ -66,6 +70,7 @@ public sealed class ShopScreenTests
             Route = new(Home, TestdbRoute.Federated, "testdb-federated:11069"),
             Request = new(12, 2, BreakerOpen: false, DatabaseOutcome.Replied) { Service = TestdbRoute.Federated, Endpoints = 2 },
             Writes = new([Record(Home, writes: 9, here: 7)], lastOnly: false),
+            OwnOrders = OwnOrders.None with { Last = OwnOrder.From(Own, OrderState.Missing), Missing = [Own] },
         };
         return CheckAsync("failover", new(Home, Sites, state) { DataFrom = Other });
     }
@@ -86,7 +91,7 @@ public sealed class ShopScreenTests
     [Fact]
     public Task Shop_WhenTheRepairHasCancelledADoubleOrder_HasItsText() => CheckAsync("repaired", new(Home, Sites, WithCart with
     {
-        CancelledOrders = ["C41D88E0"],
+        OwnOrders = OwnOrders.None with { Last = OwnOrder.From(Own, OrderState.Cancelled), Cancelled = [Own.Number] },
         Writes = new([Record(Home, writes: 9, here: 7).Seen(new(Home, Home, Own: true, 12, 12), Noon, TimeSpan.MaxValue)], lastOnly: false),
     }));
 

@@ -1,0 +1,28 @@
+using DemoApp.Features.Shop.Orders;
+using Xunit;
+
+namespace DemoApp.Tests.Features.Shop.Orders;
+
+public sealed class OrderPromiseTests
+{
+    [Theory]
+    [InlineData(2)]
+    [InlineData(3)]
+    public void ConfirmedOrder_ThroughResendsCutsBreaksAndFailovers_CountsOnce_OrItsOwnerIsTold(int clusters)
+    {
+        var count = Seeds.Count(few: 300, many: 10_000, "ORDER_HISTORIES");
+        List<(string Fault, OrderHistory History)> failures = [];
+        HashSet<OrderState> states = [];
+        for (var seed = 0; seed < count; seed++)
+        {
+            var history = new OrderHistory(seed, clusters);
+            failures.AddRange(history.Play().Select(fault => (fault, history)));
+            states.UnionWith(history.States);
+        }
+
+        var kinds = failures.GroupBy(failure => failure.Fault, failure => $"{failure.History}")
+            .Select(kind => $"In {kind.Count()} of {count} histories, {kind.Key}. The shortest is {kind.MinBy(text => text.Length)}");
+        Assert.True(failures.Count == 0, string.Join("\n\n", kinds));
+        Assert.Equal(Enum.GetValues<OrderState>(), states.Order());
+    }
+}
