@@ -217,3 +217,21 @@ test("Order_ThatTheServerHasCancelledSince_IsNoLongerCalledPlaced", () => {
   const taps = [{ fields: { action: "order" }, at: 0, endedAt: 1, outcome }];
   assert.deepEqual([[""], ["B2"], ["A1"]].map((cancelled) => summarize(taps, 2, cancelled).text), [outcome.text, outcome.text, ""]);
 });
+
+test("Order_BehindTheAttendeesOwnChanges_IncludesThem_ButNoOtherChange", async () => {
+  async function versionSent(steps, order = {}) {
+    const outbox = createOutbox(createStorage(), () => 0);
+    for (const [request] of steps.entries()) outbox.add({ fields: { action: "add", request }, label: "Add" });
+    outbox.add({ fields: { action: "order", request: "o", cart: "v1" }, label: "Place order", ...order });
+    let sent;
+    await outbox.flush(async ({ fields }) => {
+      sent = fields.cart;
+      return { done: true, text: "", versions: steps[fields.request] };
+    });
+    return sent;
+  }
+
+  assert.equal(await versionSent([{ from: "v1", to: "v2" }, { from: "v2", to: "v3" }]), "v3");
+  assert.equal(await versionSent([{ from: "changed elsewhere", to: "v2" }]), "v1");
+  assert.equal(await versionSent([{ from: "v1", to: "v2" }], { mayHaveArrived: true }), "v1");
+});

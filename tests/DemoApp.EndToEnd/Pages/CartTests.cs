@@ -58,16 +58,19 @@ public sealed class CartTests(PagesLab lab) : PagesLabTests(lab)
         await Expect(page.Locator("#orders li", new() { HasText = "Your order" })).ToContainTextAsync(number);
     }
 
-    [Fact]
-    public async Task Quantities_TypedButNotSent_AreKept_AndUpdatedInsteadOfOrdered()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Quantities_Typed_AreSetByEnter_AndSetInsteadOfOrdered(bool script)
     {
-        var page = await Lab.OpenAsync();
+        var page = await Lab.OpenAsync(script: script);
         await Add(page, "Majority Mug").ClickAsync();
         await Add(page, "Leader Lamp").ClickAsync();
-        await page.GetByLabel("Quantity of Leader Lamp").FillAsync("3");
-        await page.GetByLabel("Quantity of Majority Mug").FillAsync("2");
+        await page.GetByLabel("Quantity of Leader Lamp").FillAsync("2");
+        await page.GetByLabel("Quantity of Majority Mug").FillAsync("2.0");
         await page.Keyboard.PressAsync("Enter");
-        await Expect(page.Locator("#cart .total")).ToContainTextAsync("3 items");
+        await Expect(page.Locator("#cart .total")).ToContainTextAsync("4 items");
+        await page.GetByLabel("Quantity of Leader Lamp").FillAsync("3");
         var order = page.Locator("#cart-bar").GetByText("Place order");
 
         await order.ClickAsync();

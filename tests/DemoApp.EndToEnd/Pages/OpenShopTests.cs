@@ -26,6 +26,25 @@ public sealed class OpenShopTests(SharedLab shared) : SharedLabTests(shared)
     }
 
     [Fact]
+    public async Task OrderAndWrites_BehindACutLink_AreCalledMissing_UntilTheyArrive()
+    {
+        await Lab.DoAsync("""{"kind":"fault","clusters":["demo-clustera"],"fault":"linkCut"}""");
+        var phone = await (await BrowsersAsync()).OpenAsync($"{Lab.Address}", 390, 844);
+        await phone.Locator("#product-lamp button").ClickAsync();
+        await phone.Locator("#cart-bar button").PressAsync("Enter");
+        await Expect(phone.Locator("#outbox")).ToContainTextAsync("placed. Total: $48.");
+
+        await phone.GotoAsync($"{Lab.Address}sites/demo-clusterb");
+
+        await Expect(phone.Locator("#writes")).ToContainTextAsync("still missing");
+        await Expect(phone.Locator("#missing")).ToContainTextAsync("for $48 is missing");
+        await Expect(phone.Locator("#outbox")).Not.ToContainTextAsync("placed");
+        await Lab.DoAsync(Requests.Reset);
+        await Expect(phone.Locator("#writes summary")).ToContainTextAsync("All");
+        await Expect(phone.Locator(".yours")).ToHaveTextAsync("Your order is placed");
+    }
+
+    [Fact]
     public async Task FailPage_WithoutScript_HasThePodsAndTheCause_AndWithIt_FollowsThem()
     {
         var browsers = await BrowsersAsync();

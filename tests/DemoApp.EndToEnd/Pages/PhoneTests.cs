@@ -28,6 +28,21 @@ public sealed class PhoneTests(PagesLab lab) : PagesLabTests(lab)
     }
 
     [Fact]
+    public async Task Header_AfterEscapeHasClosedTheOfflineDialog_DoesNotSayServing()
+    {
+        var page = await Lab.OpenAsync();
+        await page.Context.SetOfflineAsync(true);
+        await Expect(page.Locator("dialog.away")).ToBeVisibleAsync();
+
+        await page.Keyboard.PressAsync("Escape");
+
+        await Expect(page.Locator("dialog.away")).ToBeHiddenAsync();
+        Assert.Equal("Unknown", await page.Locator("#state").TextContentAsync());
+        await page.Context.SetOfflineAsync(false);
+        await Expect(page.Locator("#state")).ToHaveTextAsync("Serving");
+    }
+
+    [Fact]
     public async Task OlderBrowser_GetsThePlainForms()
     {
         var page = await Lab.OpenAsync(prepare: context => context.AddInitScriptAsync($"{Ios15} CSS.supports = () => false;"));
@@ -39,7 +54,7 @@ public sealed class PhoneTests(PagesLab lab) : PagesLabTests(lab)
     }
 
     [Fact]
-    public async Task ManyWaitingTaps_At320Pixels_TakeNoMoreRoomThanNone_AndTheRefusedOrderIsSaidOnce()
+    public async Task ManyWaitingTaps_At320Pixels_TakeNoMoreRoomThanNone_AndTheOrderBehindThemIncludesThem()
     {
         var page = await Lab.OpenAsync();
         await page.SetViewportSizeAsync(320, 568);
@@ -57,20 +72,20 @@ public sealed class PhoneTests(PagesLab lab) : PagesLabTests(lab)
 
         await page.Locator("#cart-bar button").ClickAsync();
         await page.UnrouteAsync("**/cart");
-        await Expect(page.GetByText("Not ordered")).ToHaveTextAsync("Not ordered: your cart had changed. Check it, and order again.");
-        await Expect(page.Locator("#cart-bar")).ToContainTextAsync("Cart 6");
+        await Expect(page.Locator("#outbox")).ToContainTextAsync("placed. Total: $");
+        await Expect(page.Locator("#orders .own")).ToContainTextAsync("6 items");
         Assert.Equal(before, (await page.Locator("#dock").BoundingBoxAsync())!.Height);
     }
 
     [Fact]
-    public async Task OrderThatWasHeldBack_IsSaidInTheNextTab_WhichSendsTheQuantity()
+    public async Task OrderWithATypedQuantity_IsSentByTheNextTab_WhichSetsItInstead()
     {
         var page = await Lab.OpenAsync();
         await Add(page, "mug").ClickAsync();
         await page.GetByLabel("Quantity of Majority Mug").FillAsync("3");
         await page.RouteAsync("**/cart", route => route.AbortAsync());
         await page.Locator("#cart-bar button").ClickAsync();
-        await Expect(page.Locator("#outbox")).ToContainTextAsync("Waiting: 1 tap");
+        await Expect(page.Locator("#outbox")).ToContainTextAsync("Waiting: Place order");
 
         var second = await page.Context.NewPageAsync();
         await page.CloseAsync();

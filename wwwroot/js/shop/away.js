@@ -42,14 +42,18 @@ export function awayWords(obstacle) {
   ];
 }
 
-/** Lays itself over the page while it is the network, and calls onBack when the demo is there again. Returns suspect(), as watchNetwork. */
-export function guardNetwork(onBack) {
+/**
+ * Lays a dialog over the page while the network is in the way. Returns suspect(), as watchNetwork does.
+ * Escape closes the dialog, so onAway lets the page take back what it can no longer know. onBack is called when the demo responds again.
+ */
+export function guardNetwork(onBack, onAway = () => {}) {
   registerWorker();
   const dialog = node("dialog", "", { className: "away", role: "alertdialog" });
   dialog.setAttribute("aria-labelledby", "away-title");
   document.body.append(dialog);
   return watchNetwork({
     onAway(obstacle) {
+      onAway();
       dialog.replaceChildren(...awayWords(obstacle));
       // Before iOS 15.4 a dialog is an ordinary element, which away.css lays over the page.
       if (!dialog.showModal) dialog.setAttribute("open", "");

@@ -1,13 +1,11 @@
 // Submits the shop's forms through the outbox, without a page load. Without JavaScript or storage, the browser submits them.
 import { afterForm, guardClicks } from "./click-guard.js";
-import { isEdited } from "./morph.js";
 import { abortAfter, askForPage, chooseShopAction, PAGE_TIMEOUT_MS } from "./network.js";
 import { createFlusher, readTapResponse } from "./outbox.js";
 import { fieldsOf, followOutbox, outbox, showMessage, showOutbox } from "./outbox-view.js";
 import { duringForm, exchange } from "./refresh.js";
 
 const TOO_SOON = "Your cart has just changed. Check it, and press again.";
-const QUANTITY_TYPED = "Not ordered: you changed a quantity. Check, and order again.";
 let onFailure = null, pressed = null;
 // Only the tab in front sends, so that it is the one that shows the new cart.
 const flush = createFlusher(() => outbox.flush(send), () => !document.hidden, showOutbox);
@@ -23,23 +21,12 @@ export function sendFormsInPlace({ onFailed }) {
     const button = event.submitter ?? pressed;
     if (button?.form !== event.target) return;
     event.preventDefault();
-    submit(button);
+    enqueue(button);
   });
   document.addEventListener("visibilitychange", flush);
   addEventListener("pageshow", flush);
   followOutbox();
   flush();
-}
-
-function submit(button) {
-  const edited = Array.from(document.querySelectorAll("#cart .quantity")).filter(isEdited);
-  if (!button.form.matches(".order") || edited.length === 0) {
-    enqueue(button);
-  } else if (edited.every((field) => field.reportValidity())) {
-    // The typed quantities and the total disagree, so an order would be wrong for one of them. The attendee gets the new total first.
-    for (const field of edited) enqueue(field.form.querySelector("button"));
-    holdBack(button, QUANTITY_TYPED);
-  }
 }
 
 function holdBack(button, text) {

@@ -8,6 +8,7 @@ import { headOf, senderOf } from "./responses.js";
  * @property {boolean} done Whether the attendee got what they asked for.
  * @property {string} text
  * @property {string} [order]
+ * @property {{ from: string, to: string }} [versions] The cart's version without the tap's change, and with it.
  */
 /**
  * @typedef {object} Tap
@@ -50,7 +51,19 @@ export function createOutbox(storage, now) {
   function finish(tap, outcome) {
     // Another tab may have sent the same tap meanwhile.
     const waiting = read().find((other) => keyOf(other) === keyOf(tap) && other.endedAt === undefined);
-    if (waiting) save({ ...waiting, outcome, endedAt: now() });
+    if (!waiting) return;
+    if (outcome.versions) includeInOrders(outcome.versions);
+    save({ ...waiting, outcome, endedAt: now() });
+  }
+
+  /**
+   * An order that waits behind the attendee's own change is meant to include it. After any other change the versions differ, and the shop
+   * refuses the order. An order that was sent keeps its version, because that is its id.
+   * @param {{ from: string, to: string }} versions
+   */
+  function includeInOrders({ from, to }) {
+    const orders = read().filter((tap) => tap.fields.action === "order" && tap.fields.cart === from && !tap.mayHaveArrived);
+    for (const order of orders) save({ ...order, fields: { ...order.fields, cart: to } });
   }
 
   function purge() {

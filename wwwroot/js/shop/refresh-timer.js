@@ -6,6 +6,9 @@ import { rooted } from "../shared/root.js";
 /** While the refresh is off, a page without the feed polls the rate at this interval. */
 const POLL_MS = 20_000;
 
+/** While the refresh is off, a page that waits for missing writes refreshes at this rate. */
+const AWAITING_SECONDS = 4;
+
 // A refresh may replace this element, so it is looked up each time.
 const data = () => /** @type {HTMLElement} */ (document.querySelector("[data-refresh]")).dataset;
 
@@ -18,6 +21,21 @@ export const refreshRate = () => Number(data().refresh) || 0;
  */
 export function refreshDelay(seconds, random = Math.random) {
   return (seconds > 0 ? seconds * 1000 : POLL_MS) * (0.75 + random() / 2);
+}
+
+/**
+ * Keeps "still missing" true while the room's refresh is off. Only a new page can find that the writes have arrived.
+ * @param {() => Promise<unknown>} refresh
+ */
+export function refreshWhileAwaiting(refresh) {
+  setTimeout(async () => {
+    const isAwaiting = Number(document.getElementById("writes")?.dataset.awaited) > 0;
+    try {
+      if (isAwaiting && refreshRate() === 0 && !document.hidden) await refresh();
+    } finally {
+      refreshWhileAwaiting(refresh);
+    }
+  }, refreshDelay(AWAITING_SECONDS));
 }
 
 /**

@@ -4,7 +4,7 @@ import { guardNetwork } from './away.js';
 import { recordTexts } from './morph.js';
 import { refresh } from './refresh.js';
 import { checkOnReturn, isSupported, showNotice } from './phone.js';
-import { startRefreshTimer } from './refresh-timer.js';
+import { refreshWhileAwaiting, startRefreshTimer } from './refresh-timer.js';
 import { setText } from '../shared/dom/text.js';
 import { subscribe } from '../shared/live.js';
 
@@ -16,25 +16,37 @@ if (isSupported) start();
 
 function start() {
   recordTexts(document.body);
-  const suspect = guardNetwork(update);
+  let isAway = false;
+  const suspect = guardNetwork(onBack, onAway);
   const followRate = startRefreshTimer({ refresh: update, onFailed: suspect });
   sendFormsInPlace({ onFailed: update });
   checkOnReturn(update);
+  refreshWhileAwaiting(update);
 
   let link = null, live = null;
   live = subscribe({
-    onSnapshot: (feed) => show(feed, false),
-    onChange: (_change, feed) => show(feed, false),
+    onSnapshot: (feed) => show(feed, isAway),
+    onChange: (_change, feed) => show(feed, isAway),
     onStatus: (status) => {
       if (status.link === 'stale' && link !== 'stale') suspect();
       link = status.link;
       if (!live) return;
       // A refresh that was already on its way may have restored "Serving".
-      show(live.feed, link === 'stale');
+      show(live.feed, isAway || link === 'stale');
       followRate(live.feed.refreshSeconds);
       showNotice(live.feed.notice);
     },
   });
+
+  function onAway() {
+    isAway = true;
+    showState('Unknown', false);
+  }
+
+  function onBack() {
+    isAway = false;
+    return update();
+  }
 
   function update() {
     return refresh(suspect);

@@ -54,7 +54,7 @@ public abstract partial class RepeatedWritesTests(Func<Task<IShopDatabase>> star
         await host.PostAsync("/sites/site-a/cart", ("action", "add"), ("product", "bell"));
         var again = await host.OrderAsync(shown);
         Assert.Equal(first.StatusCode, again.StatusCode);
-        Assert.EndsWith("&repeat#cart", $"{again.Headers.Location}", StringComparison.Ordinal);
+        Assert.EndsWith("&why=alreadyOrdered#cart", $"{again.Headers.Location}", StringComparison.Ordinal);
         var shop = await host.ShopAsync();
         Assert.Equal(28, Assert.Single(shop.GetProperty("orders").EnumerateArray()).GetProperty("total").GetInt32());
         Assert.Equal(18, shop.GetProperty("cart").GetProperty("total").GetInt32());

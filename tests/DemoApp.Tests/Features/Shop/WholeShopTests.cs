@@ -102,7 +102,7 @@ public sealed class WholeShopTests
 
         foreach (var (form, outcome) in taps)
         {
-            Assert.Equal(outcome, await TapAsync(host, "site-a", form));
+            Assert.Equal(outcome, await TapAsync(host, "site-a", form) with { Versions = null });
         }
     }
 

@@ -8,11 +8,10 @@ internal enum CartAction
     Add,
     Set,
     Remove,
-    Order,
 }
 
-/// <summary>One wish of an attendee, checked: the product exists and the quantity is one we sell. Null product only for an order.</summary>
-internal sealed record CartChange(CartAction Action, Product? Product, int Quantity)
+/// <summary>One wish of an attendee, checked: the product exists and the quantity is one we sell.</summary>
+internal sealed record CartChange(CartAction Action, Product Product, int Quantity)
 {
     public const int MostOfOne = 99;
 
@@ -24,13 +23,8 @@ internal sealed record CartChange(CartAction Action, Product? Product, int Quant
             null or "" or "add" => CartAction.Add,
             "set" => CartAction.Set,
             "remove" => CartAction.Remove,
-            "order" => CartAction.Order,
-            _ => throw Mistake("The action must be add, set, remove or order."),
+            _ => throw Mistake("The action must be add, set, remove, update or order."),
         };
-        if (wish == CartAction.Order)
-        {
-            return new(CartAction.Order, null, 0);
-        }
         if (Catalogue.Find(product) is not { } found)
         {
             throw Mistake($"There is no such product. The IDs are {string.Join(", ", Catalogue.Products.Select(known => known.Id))}.");
@@ -41,7 +35,9 @@ internal sealed record CartChange(CartAction Action, Product? Product, int Quant
         }
         var least = wish == CartAction.Set ? 0 : 1;
         var amount = string.IsNullOrEmpty(quantity) && wish == CartAction.Add ? "1" : quantity;
-        if (!int.TryParse(amount, NumberStyles.None, CultureInfo.InvariantCulture, out var count) || count < least || count > MostOfOne)
+        // A browser's number field also accepts 3.0 and 1e1, and sends them as they were typed.
+        var isNumber = int.TryParse(amount, NumberStyles.Float, CultureInfo.InvariantCulture, out var count);
+        if (!isNumber || count < least || count > MostOfOne)
         {
             throw Mistake($"The quantity must be a whole number from {least} to {MostOfOne}.");
         }

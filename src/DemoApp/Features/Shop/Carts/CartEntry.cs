@@ -42,7 +42,7 @@ internal sealed record CartEntry(HashEntry Field, long At, CartEntryKind Kind, i
         CartLines.Find(Lines.Span, "told"u8) is { IsEmpty: false } told ? Encoding.UTF8.GetString(told).Split('+') : null;
 
     public static HashEntry ForChange(string request, CartChange change, long at) =>
-        new($"{at}@{request}:{(change.Action == CartAction.Add ? 'a' : 's')}:{change.Product!.Id}:{change.Quantity}", at);
+        new($"{at}@{request}:{(change.Action == CartAction.Add ? 'a' : 's')}:{change.Product.Id}:{change.Quantity}", at);
 
     public static CartEntry ForOrder(string request, CartLog cart, string site, long at) =>
         Read(new($"{at}@{request}:o", $"{at}|{cart.ToOrderText()},site:{site}"))!;

@@ -81,6 +81,9 @@ internal sealed class CartLog
     /// <inheritdoc cref="CartReplay.ToOrderText"/>
     public string ToOrderText() => replay.ToOrderText();
 
+    public CartLog Without(long[] ids) =>
+        new(Array.FindAll(fields, field => CartEntry.Read(field) is not { } entry || !ids.Contains(entry.Id)));
+
     public bool Contains(long id) => start.Remembers(id) || changes.Exists(change => change.Id == id);
 
     /// <summary>Whether a change of that time is too old for <see cref="Contains"/> to find it.</summary>

@@ -4,7 +4,9 @@ using DemoApp.Features.Shop.Catalog;
 namespace DemoApp.Features.Shop.Carts;
 
 /// <summary>What became of a form of the shop. The outbox gets it as JSON, and a page without script shows its text.</summary>
-/// <param name="Outcome">It is added, set, removed, full, ordered, cartChanged, alreadyOrdered, emptyCart, cancelled or noCookie.</param>
+/// <param name="Outcome">
+/// It is added, set, removed, full, unchanged, ordered, cartChanged, quantityTyped, alreadyOrdered, emptyCart, cancelled or noCookie.
+/// </param>
 /// <param name="Done">Whether the attendee got what they asked for.</param>
 /// <param name="Order">The number of the order that was placed.</param>
 internal sealed record CartOutcome(
@@ -18,6 +20,11 @@ internal sealed record CartOutcome(
     public static CartOutcome CartChanged { get; } =
         new("cartChanged", false, "Not ordered: your cart had changed. Check it, and order again.");
 
+    public static CartOutcome QuantityTyped { get; } =
+        new("quantityTyped", false, "Not ordered: you changed a quantity. Check, and order again.");
+
+    public static CartOutcome Unchanged { get; } = new("unchanged", true, "You have changed no quantity.");
+
     public static CartOutcome AlreadyOrdered { get; } =
         new("alreadyOrdered", false, "You had already ordered that cart. What it holds now is not ordered.");
 
@@ -27,6 +34,10 @@ internal sealed record CartOutcome(
 
     public static CartOutcome NoCookie { get; } =
         new("noCookie", false, "Your cart is still empty: it needs a cookie. Allow cookies, and try again.");
+
+    /// <summary>It is set for a change that was done.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public VersionStep? Versions { get; init; }
 
     public static CartOutcome Ordered(Orders.Order order) =>
         new("ordered", true, $"Order {order.Number} placed. Total: ${order.Total}.", order.Number);

@@ -1,6 +1,7 @@
 using System.Net.Http.Json;
 using System.Text.RegularExpressions;
 using DemoApp.Features.Shop.Carts;
+using Microsoft.AspNetCore.Http;
 using Xunit;
 
 namespace DemoApp.Tests.Features.Shop.Carts;
@@ -59,6 +60,56 @@ public abstract class CartOutcomeTests(Func<Task<IShopDatabase>> startDatabase)
 
         Assert.Equal(CartOutcome.AlreadyOrdered, await TapAsync(host, [new("action", "order"), new("cart", "v1")]));
         Assert.Equal(CartOutcome.Cancelled, await TapAsync(host, [new("action", "order"), new("cart", "v2")]));
+    }
+
+    [Theory]
+    [InlineData("order", "3", 3, "Not ordered: you changed a quantity.")]
+    [InlineData("order", "2.0", 0, "placed. Total: $76.")]
+    [InlineData("update", "3.0", 3, "Majority Mug: now 3.")]
+    [InlineData("update", "1e1", 10, "Majority Mug: now 10.")]
+    [InlineData("update", "0", 0, "Majority Mug removed.")]
+    public async Task Quantity_TypedIntoThePlainForm_IsNeverIgnored(string action, string typed, int mugs, string said)
+    {
+        await using var redis = await startDatabase();
+        await using var host = await ShopHost.ServingAsync(redis.Port);
+        await host.PostAsync("/sites/site-a/cart", ("product", "mug"), ("quantity", "2"));
+        await host.PostAsync("/sites/site-a/cart", ("product", "lamp"));
+        var page = (await host.GetAsync("/")).Body;
+        var shown = Regex.Match(page, "name=\"shown\" value=\"(.+?)\"").Groups[1].Value;
+
+        var sent = await host.PostAsync(
+            "/sites/site-a/cart",
+            ("action", action), ("cart", ShopHost.VersionOn(page)), ("shown", shown), ("quantity-mug", typed), ("quantity-lamp", "1"));
+
+        Assert.Contains(said, Strip((await host.GetAsync(sent.Headers.Location!.OriginalString.Split('#')[0])).Body), StringComparison.Ordinal);
+        var lines = (await host.ShopAsync()).GetProperty("cart").GetProperty("lines").EnumerateArray();
+        Assert.Equal(mugs, lines.Where(line => $"{line.GetProperty("product")}" == "mug").Sum(line => line.GetProperty("quantity").GetInt32()));
+    }
+
+    [Theory]
+    [InlineData("2.5")]
+    [InlineData("-1")]
+    [InlineData("1e2")]
+    [InlineData("1e99")]
+    [InlineData("NaN")]
+    public void Quantity_ThatNoNumberFieldAccepts_IsRefused(string typed) =>
+        Assert.Equal(422, Assert.Throws<BadHttpRequestException>(() => CartChange.Demand("set", "mug", typed)).StatusCode);
+
+    [Fact]
+    public async Task Outcome_OfAChange_LeadsFromThePagesVersion_UnlessAnotherChangeCameBetween()
+    {
+        await using var redis = await startDatabase();
+        await using var host = await ShopHost.ServingAsync(redis.Port);
+        await host.PostAsync("/sites/site-a/cart", ("product", "mug"));
+        var shown = await host.ShownVersionAsync();
+        KeyValuePair<string, string>[] lamp = [new("product", "lamp"), new("request", "r1")];
+
+        var (first, resent) = (await TapAsync(host, lamp), await TapAsync(host, lamp));
+
+        Assert.Equal(new VersionStep(shown, await host.ShownVersionAsync()), first.Versions);
+        Assert.Equal(first.Versions, resent.Versions);
+        await host.PostAsync("/sites/site-a/cart", ("product", "camera"));
+        Assert.NotEqual(shown, (await TapAsync(host, lamp)).Versions!.From);
     }
 
     [Theory]
