@@ -51,7 +51,15 @@ internal sealed class CartLog
     /// Identifies what an order would sell now. It is that order's request id, so all tabs and clicks place the same order, and items that
     /// were added separately get another.
     /// </summary>
-    public string Version => $"{XxHash3.HashToUInt64(Encoding.UTF8.GetBytes($"{OrderCount}|{Lines}|{replay.Digest}")):x16}";
+    public string Version
+    {
+        get
+        {
+            // An order clears the cancellations, so it needs a page that named the same ones.
+            var text = $"{OrderCount}|{Lines}|{replay.Digest}|{string.Join('+', Cancellations)}";
+            return $"{XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(text)):x16}";
+        }
+    }
 
     /// <summary>The latest order, even if it was cancelled. A compaction keeps its field, so that the page can always show it.</summary>
     public CartEntry? LastOrder { get; }

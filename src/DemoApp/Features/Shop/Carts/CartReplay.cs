@@ -70,7 +70,7 @@ internal sealed class CartReplay
         List<string> pairs = [CartLines.Text(Quantities), $"orders:{OrderCount}", $"digest:{Digest}"];
         for (var product = 0; product < Quantities.Length; product++)
         {
-            if (OrderCount > 0 && Sold(product) > 0)
+            if (Sold(product) > 0 || IsSetSinceSale(product))
             {
                 pairs.Add($"{SoldName(product)}:{Sold(product)}");
                 pairs.Add($"{SetName(product)}:{(IsSetSinceSale(product) ? 1 : 0)}");
@@ -109,8 +109,12 @@ internal sealed class CartReplay
 
         foreach (var product in ProductsIn(ordered))
         {
-            Quantities[product] = Math.Max(0, Quantities[product] - ordered[product]);
-            soldSinceBase[product] += ordered[product];
+            var taken = Math.Min(Quantities[product], ordered[product]);
+            // An item whose Add is still on its way counts as sold once that has arrived. An order that was placed meanwhile has then
+            // missed a sale. Orders of earlier releases keep their results.
+            var countsAll = IsSetSinceSale(product) || order.ToldCancellations is null;
+            soldSinceBase[product] += countsAll ? ordered[product] : taken;
+            Quantities[product] -= taken;
             isSetSinceSale[product] = false;
         }
         PlacedOrders.Add(order);

@@ -62,6 +62,26 @@ public sealed class CartLogTests
     }
 
     [Fact]
+    public void Order_OfAResentItemWhoseFirstCopyWasSold_IsCancelledWhenThatCopyArrives()
+    {
+        HashEntry first = new("10@r1:a:mug:1", 10), resent = new("30@r1:a:mug:1", 30);
+        var sale = CartEntry.ForOrder("v1", CartLog.Read([first]), "a", 20).Field;
+        var second = CartEntry.ForOrder("v2", CartLog.Read([sale, resent]), "c", 40).Field;
+
+        Assert.Equal(["v2"], CartLog.Read([first, sale, resent, second]).Cancellations);
+    }
+
+    [Fact]
+    public void Version_OfTheSameChangesWithAnotherOrderCancelled_Differs()
+    {
+        HashEntry[] fields = [new("10@r1:a:mug:1", 10), Sale("v1", 30), Sale("v2", 40)];
+
+        Assert.NotEqual(CartLog.Read(fields).Version, CartLog.Read([.. fields, Sale("v2", 20)]).Version);
+
+        static HashEntry Sale(string version, int at) => new($"{at}@{version}:o", $"{at}|mug:1,after:0,sold-mug:0,told:none,site:a");
+    }
+
+    [Fact]
     public void Base_OfRelease0a269f56_CoversWhatIsOlder() =>
         Assert.Equal("mug:6", Text([new("base:20", "mug:5"), new("r1:a:mug:1", 20), new("r2:a:mug:1", 21)]));
 

@@ -101,7 +101,7 @@ internal sealed class OrderHistory(int seed, int clusterCount)
 
     private void Tap(int cluster, bool sets)
     {
-        var product = Catalogue.Find(Products[random.Next(Products.Length)]);
+        var product = Catalogue.Find(Products[random.Next(Products.Length)])!;
         var change = sets ? new CartChange(CartAction.Set, product, random.Next(3)) : new(CartAction.Add, product, 1);
         var request = $"r{sentForms.Count}";
         Send(cluster, at => Write(at, CartEntry.ForChange(request, change, ++now)));
@@ -150,7 +150,7 @@ internal sealed class OrderHistory(int seed, int clusterCount)
         var own = OwnOrders.From(CartId, log, receipts);
         receipts = own.Receipts;
         told.UnionWith(own.Cancelled);
-        var purchase = string.Join(' ', written.Keys.Where(log.Contains).Order());
+        var purchase = $"{log.Lines} {string.Join(' ', written.Keys.Where(log.Contains).Order())} {string.Join(' ', own.Cancelled)}";
         tabs[tab] = log.Cart.Quantity > 0 ? new(log.Version, log.Cart.Total, purchase) : null;
 
         Check(own.Last is not null || confirmed.Count == 0, "the page has no last order");
@@ -211,6 +211,6 @@ internal sealed class OrderHistory(int seed, int clusterCount)
         return (int)compacted + log.PlacedOrders.Sum(order => CartLines.Parse(order.Lines.Span).Sum());
     }
 
-    /// <param name="Purchase">Names the changes that the cart had.</param>
+    /// <param name="Purchase">Names what the page showed, and the changes that the cart had.</param>
     private sealed record Tab(string Version, int Total, string Purchase);
 }

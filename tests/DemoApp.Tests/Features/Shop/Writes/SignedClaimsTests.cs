@@ -81,7 +81,7 @@ public sealed class SignedClaimsTests
         await DeleteMarksAsync(redis);
         await host.GetAsync("/");
 
-        Assert.Equal((3, 1), (host.CheckedWrites, host.Audience.Writes.NotHere));
+        Assert.Equal((3, 2), (host.CheckedWrites, host.Audience.Writes.NotHere));
     }
 
     [Fact]
