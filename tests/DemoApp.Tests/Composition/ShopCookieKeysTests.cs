@@ -75,10 +75,12 @@ public sealed class ShopCookieKeysTests : IDisposable
     {
         var path = Path.Combine(folder.FullName, data);
         var builder = WebApplication.CreateEmptyBuilder(new());
-        builder.Configuration.AddCommandLine([$"--Lab:DataDirectory={path}", .. arguments.Split(' ', StringSplitOptions.RemoveEmptyEntries)]);
+        builder.Configuration.AddCommandLine(arguments.Split(' ', StringSplitOptions.RemoveEmptyEntries));
+        builder.Configuration["Lab:DataDirectory"] = path;
         var isReset = builder.Configuration.GetValue("Lab:Reset", false);
         builder.Services.AddSingleton(Target.Bind(builder.Configuration)).AddTestdb(builder.Configuration).AddCookieProtection();
-        builder.Services.AddSingleton(new SessionFile(Path.Combine(path, SessionFile.Name), isReset, TimeProvider.System, NullLogger.Instance));
+        builder.Services.AddSingleton(
+            new SessionFile(Path.Combine(path, SessionFile.Name), isReset, TimeProvider.System, NullLogger.Instance));
         using var services = builder.Services.BuildServiceProvider();
         return ShopCookieKeys.Create(services);
     }

@@ -60,8 +60,8 @@ internal sealed partial class OrderListAudit(TimeProvider time, ILogger<OrderLis
     /// <returns>Whether the list needed a repair.</returns>
     private static async Task<bool> AuditAsync(TestdbSite site)
     {
-        var top = await CallAsync(database =>
-            database.SortedSetRangeByRankWithScoresAsync(ShopKeys.Orders, 0, PageReply.MaxOrders - 1, StackExchange.Redis.Order.Descending));
+        var top = await CallAsync(database => database.SortedSetRangeByRankWithScoresAsync(
+            ShopKeys.Orders, 0, PageReply.MaxOrders - 1, StackExchange.Redis.Order.Descending));
         var since = top.Length < PageReply.MaxOrders ? 0 : top[^1].Score;
         var ids = await CallAsync(database => database.SortedSetRangeByScoreAsync(ShopKeys.OrderCarts, since, take: MaxCarts));
         var carts = await CallAsync(database => Task.WhenAll(ids.Select(id => database.HashGetAllAsync(ShopKeys.Cart(id.ToString())))));

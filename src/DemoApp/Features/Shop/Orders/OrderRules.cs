@@ -5,7 +5,7 @@ namespace DemoApp.Features.Shop.Orders;
 /// <summary>Decides what an order form does to a cart, and what its sender is told. <see cref="Checkout"/> does the I/O.</summary>
 internal static class OrderRules
 {
-    /// <summary>Returns the entry to store, or null if there is none. A repeat stores its order again, to complete a partial write.</summary>
+    /// <summary>Returns the entry to store, if there is one. A repeat stores its order again, to complete a partial write.</summary>
     /// <param name="version">The <see cref="CartLog.Version"/> that the page showed.</param>
     public static CartEntry? Prepare(CartLog log, string version, string site, long at)
     {

@@ -43,7 +43,7 @@ internal sealed record OwnOrders(
         }
     }
 
-    /// <summary>A cart forgets the ids of its oldest changes. An order of that age counts as present, unless it should be the last.</summary>
+    /// <summary>A cart forgets the ids of its oldest changes. An order of that age counts as present, unless it is the last.</summary>
     private static bool IsMissing(Receipt receipt, CartLog log)
     {
         if (log.Contains(receipt.Id) || log.LastOrder?.Id == receipt.Id)

@@ -81,9 +81,11 @@ public abstract class CartOutcomeTests(Func<Task<IShopDatabase>> startDatabase)
             "/sites/site-a/cart",
             ("action", action), ("cart", ShopHost.VersionOn(page)), ("shown", shown), ("quantity-mug", typed), ("quantity-lamp", "1"));
 
-        Assert.Contains(said, Strip((await host.GetAsync(sent.Headers.Location!.OriginalString.Split('#')[0])).Body), StringComparison.Ordinal);
+        var next = (await host.GetAsync(sent.Headers.Location!.OriginalString.Split('#')[0])).Body;
+        Assert.Contains(said, Strip(next), StringComparison.Ordinal);
         var lines = (await host.ShopAsync()).GetProperty("cart").GetProperty("lines").EnumerateArray();
-        Assert.Equal(mugs, lines.Where(line => $"{line.GetProperty("product")}" == "mug").Sum(line => line.GetProperty("quantity").GetInt32()));
+        var mugLines = lines.Where(line => $"{line.GetProperty("product")}" == "mug");
+        Assert.Equal(mugs, mugLines.Sum(line => line.GetProperty("quantity").GetInt32()));
     }
 
     [Theory]

@@ -206,8 +206,9 @@ internal sealed class OrderHistory(int seed, int clusterCount)
 
     private int CountSold(CartLog log)
     {
-        var latestBase = clusters.Read(0).Select(CartEntry.Read).Where(entry => entry!.Kind == CartEntryKind.Base).MaxBy(entry => entry!.At);
-        var compacted = Products.Distinct().Sum(product => CartLines.FindNumber((latestBase?.Lines ?? default).Span, $"sold-{product}") ?? 0);
+        var bases = clusters.Read(0).Select(field => CartEntry.Read(field)!).Where(entry => entry.Kind == CartEntryKind.Base);
+        var state = bases.MaxBy(entry => entry.At)?.Lines ?? default;
+        var compacted = Products.Distinct().Sum(product => CartLines.FindNumber(state.Span, $"sold-{product}") ?? 0);
         return (int)compacted + log.PlacedOrders.Sum(order => CartLines.Parse(order.Lines.Span).Sum());
     }
 

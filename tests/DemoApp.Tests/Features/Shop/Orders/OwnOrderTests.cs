@@ -47,7 +47,8 @@ public abstract class OwnOrderTests(Func<Task<IShopDatabase>> startDatabase)
         await host.PostAsync("/sites/site-a/cart", ("product", "lamp"));
         await host.OrderAsync();
         var fields = await testdb.GetDatabase().HashKeysAsync(ShopKeys.Cart(Id));
-        await testdb.GetDatabase().HashDeleteAsync(ShopKeys.Cart(Id), fields.Single(name => $"{name}".EndsWith(":o", StringComparison.Ordinal)));
+        var order = fields.Single(name => $"{name}".EndsWith(":o", StringComparison.Ordinal));
+        await testdb.GetDatabase().HashDeleteAsync(ShopKeys.Cart(Id), order);
 
         var shop = await replica.ShopAsync();
 
