@@ -43,6 +43,7 @@ internal static class HostingServices
         services.AddSingleton(Room);
         services.AddSingleton(Sessions);
         services.AddCookieProtection();
+        services.AddSingleton(ShopCookieKeys.Create);
         services.AddOpenApiDocument();
         services.ConfigureSwaggerGen(options => options.OperationFilter<RequestExamplesFilter>());
         return services;
