@@ -48,7 +48,7 @@ internal sealed partial class ShopHost : IAsyncDisposable
 
     public AudienceSnapshot Audience => app.Services.GetRequiredService<AudienceView>().Current;
 
-    public long CheckedWrites => app.Services.GetRequiredService<AudienceView>().CountChecked(since: DateTimeOffset.MinValue);
+    public long CheckedWrites => app.Services.GetRequiredService<AudienceView>().CountChecked(since: default).Total;
 
     public RoomNotice Notice => app.Services.GetRequiredService<RoomNotice>();
 
