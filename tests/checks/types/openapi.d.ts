@@ -1246,6 +1246,7 @@ export interface components {
             site: string;
             total: number;
         };
+        OrderState: "Placed" | "Cancelled" | "Missing";
         OutagePhase: "Healthy" | "Prepared" | "Breaking" | "Watching" | "FailingOver" | "Repairing" | "Repaired" | "Recovered" | "Resetting" | "Closed";
         OutageStatus: {
             act: string;
@@ -1283,6 +1284,13 @@ export interface components {
             other: number;
             refused: number;
             silent: number;
+        };
+        OwnOrder: {
+            number: string;
+            quantity: number;
+            site: string;
+            state: components["schemas"]["OrderState"];
+            total: number;
         };
         PlannedWrite: {
             cluster: string;
@@ -1457,6 +1465,8 @@ export interface components {
         ShopAnswer: {
             cancelledOrders: string[];
             cart: components["schemas"]["CartAnswer"];
+            lastOrder?: (components["schemas"]["OwnOrder"] | (never | null)) | null;
+            missingOrders: string[];
             orders: components["schemas"]["Order"][];
             readonly products: components["schemas"]["ProductAnswer"][];
             request: components["schemas"]["RequestFacts"];
