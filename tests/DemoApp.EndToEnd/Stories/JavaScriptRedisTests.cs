@@ -5,9 +5,8 @@ using Xunit;
 namespace DemoApp.EndToEnd.Stories;
 
 /// <summary>ioredis, node-redis and node-redis' own early suite, from npm, against service testdb of the running program: tests/js-redis.</summary>
-[Collection(Labs.Clients)]
 [FullTier("It runs other people's Redis clients.")]
-public sealed class JavaScriptRedisTests(SharedLab shared) : SharedLabTests(shared)
+public sealed class JavaScriptRedisTests(AnySlotsLab shared) : SharedLabTests(shared), IClassFixture<AnySlotsLab>
 {
     private static readonly string Folder = Path.Combine(Repository.Root, "tests", "js-redis");
 

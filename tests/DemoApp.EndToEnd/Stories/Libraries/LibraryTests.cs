@@ -5,7 +5,7 @@ namespace DemoApp.EndToEnd.Stories.Libraries;
 
 /// <summary>What applications use Redis through, unmodified: before, during and after a break.</summary>
 [FullTier("It runs other people's libraries.")]
-public sealed class LibraryTests(LibraryTests.AnySlotsLab shared) : SharedLabTests(shared), IClassFixture<LibraryTests.AnySlotsLab>
+public sealed class LibraryTests(AnySlotsLab shared) : SharedLabTests(shared), IClassFixture<AnySlotsLab>
 {
     private static readonly string[] Files = ["connect-redis.mjs", "rate-limit-redis.mjs", "redlock.mjs", "redis-py-lock.py", "celery-app.py", "sidekiq.rb"];
 
@@ -42,11 +42,5 @@ public sealed class LibraryTests(LibraryTests.AnySlotsLab shared) : SharedLabTes
     {
         var answers = await Task.WhenAll(libraries.Select(async library => (library.Name, Said: await ask(library))));
         Assert.All(answers, answer => Assert.True(answer.Said.StartsWith(word, StringComparison.Ordinal), $"{answer.Name}: {answer.Said}"));
-    }
-
-    /// <summary>Celery and Sidekiq combine keys of several hash slots.</summary>
-    public sealed class AnySlotsLab : SharedLab
-    {
-        protected override string[] Settings => ["--Lab:TestdbSlots=any"];
     }
 }
