@@ -2416,6 +2416,7 @@ export interface operations {
             query?: never;
             header?: {
                 "Idempotency-Key"?: string;
+                Prefer?: string;
             };
             path: {
                 id: string;
@@ -2729,6 +2730,7 @@ export interface operations {
             query?: never;
             header?: {
                 "Idempotency-Key"?: string;
+                Prefer?: string;
             };
             path?: never;
             cookie?: never;
@@ -2816,7 +2818,9 @@ export interface operations {
     getOperationsById: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                Prefer?: string;
+            };
             path: {
                 id: string;
             };
@@ -3294,6 +3298,7 @@ export interface operations {
             query?: never;
             header?: {
                 "Idempotency-Key"?: string;
+                Prefer?: string;
             };
             path: {
                 id: string;
@@ -3750,7 +3755,9 @@ export interface operations {
             query?: {
                 format?: string;
             };
-            header?: never;
+            header?: {
+                Prefer?: string;
+            };
             path?: never;
             cookie?: never;
         };
@@ -3846,7 +3853,9 @@ export interface operations {
             query?: {
                 format?: string;
             };
-            header?: never;
+            header?: {
+                Prefer?: string;
+            };
             path: {
                 id: string;
             };
@@ -3909,7 +3918,9 @@ export interface operations {
             query: {
                 format: string;
             };
-            header?: never;
+            header?: {
+                Prefer?: string;
+            };
             path: {
                 id: string;
             };
