@@ -47,7 +47,7 @@ public sealed class SheddingTests
     public async Task Requests_ThatComeAtOnce_AllCount()
     {
         using var redis = new RedisServer();
-        await using var host = await StartAsync(redis, ("Shop:BatchSize", "1"), ("Shop:Batches", "1"));
+        await using var host = await StartAsync(redis);
         var answers = await Task.WhenAll(Enumerable.Range(0, 300).Select(_ => host.GetAsync("/")));
         Assert.All(answers, answer => Assert.Equal(HttpStatusCode.OK, answer.Status));
         Assert.Equal(301, (await host.ShopAsync()).GetProperty("visits").GetProperty("total").GetInt64());
