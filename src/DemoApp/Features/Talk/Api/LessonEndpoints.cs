@@ -25,7 +25,8 @@ internal static class LessonEndpoints
 
         var presenter = lessons.MapGroup("/").RequireAuthorization(Presenter.Policy).ProducesProblem(401).ProducesProblem(403);
         presenter.MapPost("/{id}", StartAsync).Accepts<LessonBody>(isOptional: true, "application/json").Produces<LessonsView>(202)
-            .ProducesProblem(400).ProducesProblem(404).ProducesProblem(409).ProducesProblem(422).ProducesProblem(503).CanWaitFor("the lesson")
+            .ProducesProblem(400).ProducesProblem(404).ProducesProblem(409).ProducesProblem(422).ProducesProblem(503)
+            .CanWaitFor("the lesson")
             .WithSummary($"Plays one of the lessons {LessonScript.Ids}.")
             .WithDescription("It starts an operation of the kind lesson. With ?validateOnly=true, it returns that operation's plan.");
         presenter.MapPost("/{id}/result", ShowResultAsync).Produces<LessonsView>()
