@@ -53,6 +53,23 @@ internal static class HostNetwork
         }
     }
 
+    /// <summary>Returns this machine's LAN addresses, the most likely first. A container has none.</summary>
+    public static ImmutableArray<IPAddress> FindLanAddresses(Placement placement, Func<IEnumerable<NetworkAddress>> readAdapters)
+    {
+        if (placement.Kind != PlacementKind.Machine)
+        {
+            return [];
+        }
+        try
+        {
+            return [.. NetworkAddress.Rank(readAdapters())];
+        }
+        catch (NetworkInformationException)
+        {
+            return [];
+        }
+    }
+
     private static HostAddresses Machine(IServer server, bool isVisible) => WslNetwork.IsPrivate
         ? new(ListenUrls(server), [], isVisible) { WslPrivate = Addresses() }
         : new(ListenUrls(server), Addresses(), isVisible) { Placement = Placement.Current };
@@ -63,23 +80,10 @@ internal static class HostNetwork
             .Select(address => Uri.TryCreate(address, UriKind.Absolute, out var uri) ? uri : null).OfType<Uri>(),
     ];
 
-    /// <summary>Returns this machine's LAN addresses, the most likely first. A container has none.</summary>
-    private static ImmutableArray<IPAddress> Addresses()
-    {
-        if (Placement.Current.Kind != PlacementKind.Machine)
-        {
-            return [];
-        }
-        try
-        {
-            return [.. NetworkAddress.Rank(NetworkInterface.GetAllNetworkInterfaces()
-                .Where(adapter => adapter.OperationalStatus == OperationalStatus.Up).SelectMany(GetAddresses))];
-        }
-        catch (NetworkInformationException)
-        {
-            return [];
-        }
-    }
+    private static ImmutableArray<IPAddress> Addresses() => FindLanAddresses(Placement.Current, ReadAdapters);
+
+    private static IEnumerable<NetworkAddress> ReadAdapters() => NetworkInterface.GetAllNetworkInterfaces()
+        .Where(adapter => adapter.OperationalStatus == OperationalStatus.Up).SelectMany(GetAddresses);
 
     private static IEnumerable<NetworkAddress> GetAddresses(NetworkInterface adapter)
     {

@@ -15,11 +15,14 @@ internal static class WslNetwork
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
     /// <summary>It is read once, because the mode changes only when WSL restarts.</summary>
-    public static bool IsPrivate { get; } =
-        Environment.GetEnvironmentVariable("WSL_DISTRO_NAME") is not null && ReportsPrivateMode("wslinfo", "--networking-mode");
+    public static bool IsPrivate { get; } = Detect(Environment.GetEnvironmentVariable, "wslinfo", "--networking-mode");
 
-    public static bool ReportsPrivateMode(string program, string argument)
+    public static bool Detect(Func<string, string?> getVariable, string program, string argument)
     {
+        if (getVariable("WSL_DISTRO_NAME") is null)
+        {
+            return false;
+        }
         try
         {
             using var process = Process.Start(new ProcessStartInfo(program, argument) { RedirectStandardOutput = true })!;

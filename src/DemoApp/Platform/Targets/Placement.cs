@@ -11,18 +11,18 @@ internal enum PlacementKind
 /// <param name="Namespace">The pod's namespace, which the manifests pass in POD_NAMESPACE. Null if it is unknown.</param>
 internal sealed record Placement(PlacementKind Kind, string? Namespace = null)
 {
-    public static Placement Current { get; } = Detect();
+    public static Placement Current { get; } = Detect(Environment.GetEnvironmentVariable);
 
     /// <summary>Returns a kubectl line for the cluster that hosts the pod.</summary>
     public string KubectlLine(params IEnumerable<string> words) => ShellCommand.Of(["kubectl", "-n", Namespace ?? "NAMESPACE", .. words]);
 
-    private static Placement Detect()
+    public static Placement Detect(Func<string, string?> getVariable)
     {
-        if (Environment.GetEnvironmentVariable("KUBERNETES_SERVICE_HOST") is not null)
+        if (getVariable("KUBERNETES_SERVICE_HOST") is not null)
         {
-            return new(PlacementKind.Pod, Environment.GetEnvironmentVariable("POD_NAMESPACE"));
+            return new(PlacementKind.Pod, getVariable("POD_NAMESPACE"));
         }
-        var isContainer = Environment.GetEnvironmentVariable("DOTNET_RUNNING_IN_CONTAINER") is not null;
+        var isContainer = getVariable("DOTNET_RUNNING_IN_CONTAINER") is not null;
         return new(isContainer ? PlacementKind.Container : PlacementKind.Machine);
     }
 }
