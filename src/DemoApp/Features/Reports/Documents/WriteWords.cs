@@ -29,7 +29,7 @@ internal static class WriteWords
         var meaning = report.EndedAt is null ? "attendees' writes, so far" : "attendees' writes, at the end of the run";
         if (report.Writes is { StillMissing: > 0 } writes)
         {
-            name = "Acknowledged writes lost or missing";
+            name = "Writes lost or missing";
             meaning = $"{writes.Lost} lost, {writes.StillMissing} still missing";
         }
         if (FindPartialCoverage(report) is { } coverage)

@@ -87,8 +87,8 @@ public sealed class WriteCoverageTests(RunningApplication program) : IClassFixtu
 
     [Theory]
     [InlineData(0, 0, 0, 0, "Acknowledged writes lost | attendees' writes, at the end of the run; 9 of 12 checked | 0")]
-    [InlineData(0, 5, 0, 5, "Acknowledged writes lost or missing | 0 lost, 5 still missing; 9 of 12 checked | 5")]
-    [InlineData(1, 2, 4, 7, "Acknowledged writes lost or missing | 1 lost, 6 still missing; 9 of 12 checked | 7")]
+    [InlineData(0, 5, 0, 5, "Writes lost or missing | 0 lost, 5 still missing; 9 of 12 checked | 5")]
+    [InlineData(1, 2, 4, 7, "Writes lost or missing | 1 lost, 6 still missing; 9 of 12 checked | 7")]
     [InlineData(3, 0, 0, 3, "Acknowledged writes lost | attendees' writes, at the end of the run; 9 of 12 checked | 3")]
     public void Headline_CountsEveryWriteThatIsNotThere_AndTheFormatsTellThemApart(
         int lost, int notHere, int uncounted, long writesLost, string figure)
