@@ -3,14 +3,14 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Rehearsal and choices" [level=2]
-      - status: "✓ Rehearsed in 9.9 s: ready for the stage."
+      - status: "✓ Rehearsed in 9.1 s: ready for the stage."
       - heading "Rehearsal checklist" [level=3]
       - list:
         - listitem: "passed: Phones can open the address on the stage, unless the Wi-Fi isolates clients. Try it with one phone."
         - listitem: "passed: The stage page is open (1280 × 720)."
         - listitem: "passed: A passcode is set."
         - listitem: "passed: Operations are stored, and continue after a restart."
-        - listitem: "passed: All six acts worked: Break 0.3 s, Watch 5.1 s, Fail over 1.1 s, Repair 0.9 s, Reset 0.7 s."
+        - listitem: "passed: All six acts worked: Break 0.6 s, Watch 4.7 s, Fail over 1 s, Repair 0.5 s, Reset 0.8 s."
       - group:
         - button "Rehearse"
         - paragraph: checks your setup in about a minute
@@ -71,19 +71,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 44s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 35s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 14s":
-            - row "demo-clustera-1 2/2 Running 0 11s":
-            - row "demo-clustera-2 2/2 Running 0 10s":
+            - row "demo-clustera-0 2/2 Running 0 12s":
+            - row "demo-clustera-1 2/2 Running 0 9s":
+            - row "demo-clustera-2 2/2 Running 0 8s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 8 s."
-        - listitem: "Database in demo-clustera: serving for 6 s."
+        - listitem: "Shop in demo-clustera: 200 for 6 s."
+        - listitem: "Database in demo-clustera: serving for 5 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]

@@ -5,14 +5,14 @@
       - paragraph:
         - text: The outage
         - link "Replay":
-          - /url: /replay/20270104-042740-demo-clustera
+          - /url: /replay/20270105-113935-demo-clustera
         - link "Report":
-          - /url: /report/20270104-042740-demo-clustera
+          - /url: /report/20270105-113935-demo-clustera
       - list "Steps":
         - listitem:
           - button "✓ The ending" [expanded]
           - heading "The outage is over." [level=2]
-          - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5.1 s."
+          - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5 s."
           - group:
             - 'button "Next: Lose one pod"'
       - paragraph: Lessons
@@ -56,12 +56,12 @@
           - listitem: Every call needs a timeout.
           - listitem: The replica has to exist before the outage.
         - list:
-          - listitem: 53 s shop downtime
-          - listitem: 26 of 40 requests failed
+          - listitem: 15 s shop downtime
+          - listitem: 8 of 13 requests failed
           - listitem: 0 writes lost
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 6 s, then 500 for 16 s, then 504 for 36 s, then 200 for 30 s."
-        - listitem: "Database in demo-clustera: serving for at least 6 s, then down for 16 s, then silent for 1 min 3 s, then down for 0.1 s, then serving for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 8 s, then 504 for 7 s, then 200 for 11 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 8 s, then silent for 16 s, then down for 0.1 s, then serving for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -113,18 +113,20 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 16 s
-#   504 · 36 s
+#   500 · 8 s
+#   504 · 7 s
 #   200
 #   Database
-#   down · 16 s
-#   silent · 1 min 3 s
+#   serving
+#   down · 8 s
+#   silent · 16 s
+#   −0:05
 #   0:00
+#   0:05
+#   0:10
 #   0:15
-#   0:30
-#   0:45
-#   1:00
-#   1:15
+#   0:20
+#   0:25
 #   Break
 #   Fail over
 #   Repair

@@ -39,12 +39,12 @@
         - heading "Test clients, while the database in demo-clustera was down" [level=2]
         - table:
           - rowgroup:
-            - row "test client, from 04:27:41 mostly got median wait served":
+            - row "test client, from 11:39:36 mostly got median wait served":
           - rowgroup:
-            - row "the library's defaults an error 5.1 s 0 of 279":
-            - row "a short timeout and a circuit breaker an error 0.2 ms 0 of 304":
-            - row "the same, and failover in the client a reply 7.3 ms 304 of 304":
-        - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5.1 s. A client with failover got a reply in 7.3 ms."
+            - row "the library's defaults an error 5 s 0 of 72":
+            - row "a short timeout and a circuit breaker an error 0.2 ms 0 of 98":
+            - row "the same, and failover in the client a reply 1.9 ms 98 of 98":
+        - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5 s. A client with failover got a reply in 1.9 ms."
         - group: ▸ All test requests, by route
   - region "The shop's page":
     - combobox "The shop of":

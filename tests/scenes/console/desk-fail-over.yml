@@ -57,16 +57,16 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 73s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 23s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 55s":
-            - row "demo-clustera-1 2/2 Running 0 45s":
-            - row "demo-clustera-2 2/2 Running 0 44s":
+            - row "demo-clustera-0 2/2 Running 0 17s":
+            - row "demo-clustera-1 2/2 Running 0 14s":
+            - row "demo-clustera-2 2/2 Running 0 13s":
       - heading "testdb-federated endpoints" [level=3]
       - list:
         - listitem:
@@ -78,8 +78,8 @@
           - code: 10.244.1.2
           - text: Serving
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 16 s, then 500 for 16 s, then 504 for 36 s, then 200 for 3 s."
-        - listitem: "Database in demo-clustera: serving for at least 16 s, then down for 16 s, then silent for 39 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 8 s, then 504 for 7 s, then 200 for 2 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 8 s, then silent for 9 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -133,16 +133,16 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 16 s
-#   504 · 36 s
+#   500 · 8 s
+#   504 · 7 s
 #   Database
 #   serving
-#   down · 16 s
-#   silent · 39 s
-#   −2:00
-#   −1:30
+#   down · 8 s
+#   silent · 9 s
 #   −1:00
+#   −0:45
 #   −0:30
+#   −0:15
 #   now
 #   Break
 #   Fail over

@@ -10,7 +10,7 @@
           - paragraph: demo-clustera lost all 3 Redis pods. The Service has no endpoint, so the shop fails with 500.
           - group:
             - button "Waiting for the pods …" [disabled]
-          - status: "Failed: timed out after 8 s, waiting for the pod demo-clustera-0, which is Pending. Fix what its events report: kubectl --context demo-clustera -n redis describe pod demo-clustera-0"
+          - status: "Failed: timed out after 8 s, waiting for the pod demo-clustera-0, which is Pending. Fix what its events report: kubectl --context demo-clustera -n redis describe pod demo-clustera-0."
           - group:
             - button "Undo"
           - group: The same with kubectl
@@ -32,7 +32,7 @@
     - group:
       - button "Start over"
     - paragraph: No pod, no quorum, no database.
-    - paragraph: "Break demo-clustera: Failed: timed out after 8 s, waiting for the pod demo-clustera-0, which is Pending. Fix what its events report: kubectl --context demo-clustera -n redis describe pod demo-clustera-0"
+    - paragraph: "Break demo-clustera: Failed: timed out after 8 s, waiting for the pod demo-clustera-0, which is Pending. Fix what its events report: kubectl --context demo-clustera -n redis describe pod demo-clustera-0."
   - region "Live state":
     - tabpanel "Overview":
       - list:
@@ -61,7 +61,7 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 RecoveringFirstPod Valid 19s":
+            - row "demo-clustera 3 7.22.0-28 RecoveringFirstPod Valid 15s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
@@ -70,8 +70,8 @@
           - rowgroup:
             - row "demo-clustera-0 0/2 Pending 0 10s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 8 s, then 500 for 9 s."
-        - listitem: "Database in demo-clustera: serving for at least 8 s, then down for 9 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 4 s, then 500 for 9 s."
+        - listitem: "Database in demo-clustera: serving for at least 4 s, then down for 9 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -127,7 +127,6 @@
 #   200
 #   500 · 9 s
 #   Database
-#   serving
 #   down · 9 s
 #   −1:00
 #   −0:45

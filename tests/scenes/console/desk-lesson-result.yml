@@ -5,9 +5,9 @@
       - paragraph:
         - text: The outage
         - link "Replay":
-          - /url: /replay/20270104-042740-demo-clustera
+          - /url: /replay/20270105-113935-demo-clustera
         - link "Report":
-          - /url: /report/20270104-042740-demo-clustera
+          - /url: /report/20270105-113935-demo-clustera
       - list "Steps":
         - listitem:
           - button "✓ Back to the ending"
@@ -16,7 +16,7 @@
         - listitem:
           - button "✓ Lose one pod" [expanded]
           - heading "One lost pod cost 1 second." [level=2]
-          - paragraph: "Another pod took over, and the lost one returned without a person. Failed requests: 26 of 40 before, 0 of 5 now."
+          - paragraph: "Another pod took over, and the lost one returned without a person. Failed requests: 8 of 13 before, 0 of 3 now."
           - group:
             - 'button "Next: Break it again, prepared"'
             - button "Play it again"
@@ -32,14 +32,14 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: 53 s shop downtime, all pods lost
+        - listitem: 15 s shop downtime, all pods lost
         - listitem: 1 s shop downtime, one pod lost
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 6 s, then 500 for 16 s, then 504 for 36 s, then 200 for 30 s."
-        - listitem: "Database in demo-clustera: serving for at least 6 s, then down for 16 s, then silent for 1 min 3 s, then down for 0.1 s, then serving for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 8 s, then 504 for 7 s, then 200 for 11 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 8 s, then silent for 16 s, then down for 0.1 s, then serving for 2 s."
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 0.7 s, then 200 for 8 s."
-        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 0.8 s, then serving for 7 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 0.2 s, then 200 for 4 s."
+        - listitem: "Database in demo-clustera: serving for 9 s, then down for 0.2 s, then serving for 4 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -60,27 +60,22 @@
 #   All pods lost: demo-clustera
 #   Shop
 #   200
-#   500 · 16 s
-#   504 · 36 s
+#   500 · 8 s
+#   504 · 7 s
 #   200
 #   Database
-#   down · 16 s
-#   silent · 1 min 3 s
+#   serving
+#   down · 8 s
+#   silent · 16 s
 #   0:00
 #   0:15
-#   0:30
-#   0:45
-#   1:00
-#   1:15
 # drawn:
 #   One pod lost: demo-clustera
 #   Shop
 #   200
 #   200
 #   Database
+#   serving
+#   serving
 #   0:00
 #   0:15
-#   0:30
-#   0:45
-#   1:00
-#   1:15

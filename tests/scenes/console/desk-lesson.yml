@@ -25,9 +25,9 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has 1 endpoint. Database: down for 2 s. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "Replication between demo-clustera and demo-clusterb: paused."
+        - listitem: "Replication between demo-clustera and demo-clusterb: active."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -50,19 +50,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 2m3s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 41s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Terminating 0 105s":
-            - row "demo-clustera-1 2/2 Running 0 95s":
-            - row "demo-clustera-2 2/2 Running 0 94s":
+            - row "demo-clustera-0 0/2 Pending 0 3s":
+            - row "demo-clustera-1 2/2 Running 0 32s":
+            - row "demo-clustera-2 2/2 Running 0 31s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 13 s, then 500 for 16 s, then 504 for 36 s, then 200 for 51 s, then 500 for 0.7 s, then 200 for 1 s."
-        - listitem: "Database in demo-clustera: serving for at least 13 s, then down for 16 s, then silent for 1 min 3 s, then down for 0.1 s, then serving for 24 s, then down for 0.8 s, then serving for 1 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 8 s, then 504 for 7 s, then 200 for 18 s, then 500 for 0.2 s, then 200 for 2 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 8 s, then silent for 16 s, then down for 0.1 s, then serving for 9 s, then down for 0.2 s, then serving for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -83,13 +83,12 @@
 #   A
 #   demo-clustera
 #   Shop
-#   500 Error
-#   for 2 s
+#   200 OK
 #   Service
 #   testdb
 #   1 endpoint
 #   Database
-#   down for 2 s
+#   serving
 #   2 of 3 pods ready
 #   quorum
 #   Redis Enterprise cluster (rec)
@@ -110,24 +109,23 @@
 #   Active-
 #   Active
 #   replication
-#   paused
-#   refused
+#   active
 # drawn:
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 16 s
-#   504 · 36 s
+#   500 · 8 s
+#   504 · 7 s
 #   200
 #   Database
 #   serving
-#   down · 16 s
-#   silent · 1 min 3 s
+#   down · 8 s
+#   silent · 16 s
 #   serving
-#   −2:00
-#   −1:30
 #   −1:00
+#   −0:45
 #   −0:30
+#   −0:15
 #   now
 #   Reset
 #   Pod kill

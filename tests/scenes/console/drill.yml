@@ -60,19 +60,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clusterb 3 7.22.0-28 Running Valid 31s":
+            - row "demo-clusterb 3 7.22.0-28 Running Valid 18s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clusterb-0 2/2 Running 0 9s":
+            - row "demo-clusterb-0 2/2 Running 0 8s":
             - row "demo-clusterb-1 2/2 Running 0 8s":
             - row "demo-clusterb-2 2/2 Running 0 7s":
       - list:
-        - listitem: "Shop in demo-clusterb: 200 for at least 21 s, then 500 for 6 s, then 504 for 3 s."
-        - listitem: "Database in demo-clusterb: serving for at least 20 s, then down for 6 s, then silent for 3 s."
+        - listitem: "Shop in demo-clusterb: 200 for at least 8 s, then 500 for 5 s, then 504 for 3 s."
+        - listitem: "Database in demo-clusterb: serving for at least 8 s, then down for 5 s, then silent for 3 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera"
@@ -124,7 +124,7 @@
 #   demo-clusterb
 #   Shop
 #   200
-#   500 · 6 s
+#   500
 #   504
 #   Database
 #   serving

@@ -5,14 +5,14 @@
       - paragraph:
         - text: The outage
         - link "Replay":
-          - /url: /replay/20270104-043313-demo-clustera
+          - /url: /replay/20270105-114246-demo-clustera
         - link "Report":
-          - /url: /report/20270104-043313-demo-clustera
+          - /url: /report/20270105-114246-demo-clustera
       - list "Steps":
         - listitem:
           - button "✓ The ending" [expanded]
           - heading "The outage is over." [level=2]
-          - paragraph: A short timeout and a circuit breaker gave an error in 0.2 ms. The library's defaults gave no reply for 3.2 s.
+          - paragraph: A short timeout and a circuit breaker gave an error in 0.2 ms. The library's defaults gave no reply for 3.6 s.
           - group:
             - 'button "Next: Lose one pod"'
       - paragraph: Lessons
@@ -58,8 +58,8 @@
         - list:
           - listitem: 4 s shop downtime
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 3 s, then 200 for 3 s."
-        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 4 s, then serving for 1 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 3 s, then 200 for 2 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 4 s, then serving for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]

@@ -5,9 +5,9 @@
       - paragraph:
         - text: The outage
         - link "Replay":
-          - /url: /replay/20270104-043313-demo-clustera
+          - /url: /replay/20270105-114246-demo-clustera
         - link "Report":
-          - /url: /report/20270104-043313-demo-clustera
+          - /url: /report/20270105-114246-demo-clustera
       - list "Steps":
         - listitem:
           - button "✓ Back to the ending"
@@ -35,11 +35,11 @@
         - listitem: 4 s shop downtime, all pods lost
         - listitem: 1 s shop downtime, one pod lost
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 3 s, then 200 for 3 s."
-        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 4 s, then serving for 1 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 3 s, then 200 for 2 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 4 s, then serving for 2 s."
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 8 s, then 500 for 0.3 s, then 200 for 1 s."
-        - listitem: "Database in demo-clustera: serving for 7 s, then down for 0.3 s, then serving for 1 s."
+        - listitem: "Shop in demo-clustera: 500 for 4 s, then 200 for 5 s, then 500 for 0.9 s, then 200 for 2 s."
+        - listitem: "Database in demo-clustera: down for 4 s, then serving for 5 s, then down for 0.1 s, then serving for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -73,6 +73,7 @@
 #   One pod lost: demo-clustera
 #   Shop
 #   200
+#   500
 #   200
 #   Database
 #   serving

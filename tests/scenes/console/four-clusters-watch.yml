@@ -75,19 +75,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 32s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 15s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 13s":
-            - row "demo-clustera-1 2/2 Running 0 12s":
-            - row "demo-clustera-2 2/2 Running 0 11s":
+            - row "demo-clustera-0 2/2 Running 0 8s":
+            - row "demo-clustera-1 2/2 Running 0 7s":
+            - row "demo-clustera-2 2/2 Running 0 6s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 15 s, then 500 for 6 s, then 504 for 6 s."
-        - listitem: "Database in demo-clustera: serving for at least 15 s, then down for 6 s, then silent for 6 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 6 s, then 500 for 5 s, then 504 for 2 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 5 s, then silent for 2 s."
   - paragraph: No attendees yet
   - group:
     - text: Auto-refresh phones
@@ -134,12 +134,11 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 6 s
-#   504 · 6 s
+#   500 · 5 s
+#   504
 #   Database
 #   serving
-#   down · 6 s
-#   silent · 6 s
+#   down · 5 s
 #   −1:00
 #   −0:45
 #   −0:30

@@ -5,16 +5,16 @@
       - paragraph:
         - text: The outage
         - link "Replay":
-          - /url: /replay/20270104-042940-demo-clustera
+          - /url: /replay/20270105-114017-demo-clustera
         - link "Report":
-          - /url: /report/20270104-042940-demo-clustera
+          - /url: /report/20270105-114017-demo-clustera
       - list "Steps":
         - listitem:
           - button "✓ The ending" [expanded]
           - heading "The outage is over." [level=2]
           - paragraph: The network fault in demo-clustera has ended. Nothing had to be repaired.
           - list:
-            - listitem: 7 s shop downtime
+            - listitem: 3 s shop downtime
             - listitem: 3 of 4 requests failed
             - listitem: 0 writes lost
           - group:
@@ -60,19 +60,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 2m31s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 59s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 30s":
-            - row "demo-clustera-1 2/2 Running 0 2m3s":
-            - row "demo-clustera-2 2/2 Running 0 2m2s":
+            - row "demo-clustera-0 2/2 Running 0 21s":
+            - row "demo-clustera-1 2/2 Running 0 50s":
+            - row "demo-clustera-2 2/2 Running 0 49s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 18 s, then 504 for 7 s, then 200 for 2 s."
-        - listitem: "Database in demo-clustera: serving for 19 s, then silent for 5 s, then serving for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 9 s, then 504 for 3 s, then 200 for 2 s."
+        - listitem: "Database in demo-clustera: serving for at least 9 s, then silent for 3 s, then serving for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -124,15 +124,14 @@
 #   demo-clustera
 #   Shop
 #   200
-#   504 · 7 s
+#   504 · 3 s
 #   200
 #   Database
 #   serving
-#   silent · 5 s
+#   silent · 3 s
 #   serving
 #   −0:05
 #   0:00
 #   0:05
-#   0:10
 #   Start fault
 #   End fault

@@ -57,19 +57,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 2m23s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 54s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 22s":
-            - row "demo-clustera-1 2/2 Running 0 115s":
-            - row "demo-clustera-2 2/2 Running 0 114s":
+            - row "demo-clustera-0 2/2 Running 0 16s":
+            - row "demo-clustera-1 2/2 Running 0 45s":
+            - row "demo-clustera-2 2/2 Running 0 44s":
       - list:
-        - listitem: "Shop in demo-clustera: 500 for 16 s, then 504 for 36 s, then 200 for 51 s, then 500 for 0.7 s, then 200 for 18 s, then 504 for 3 s."
-        - listitem: "Database in demo-clustera: down for 16 s, then silent for 1 min 3 s, then down for 0.1 s, then serving for 24 s, then down for 0.8 s, then serving for 19 s, then silent for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 8 s, then 504 for 7 s, then 200 for 18 s, then 500 for 0.2 s, then 200 for 13 s, then 504 for 2 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 8 s, then silent for 16 s, then down for 0.1 s, then serving for 9 s, then down for 0.2 s, then serving for 13 s, then silent for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -122,19 +122,21 @@
 # drawn:
 #   demo-clustera
 #   Shop
-#   500
-#   504 · 36 s
+#   200
+#   500 · 8 s
+#   504 · 7 s
 #   200
 #   200
 #   Database
-#   down
-#   silent · 1 min 3 s
+#   serving
+#   down · 8 s
+#   silent · 16 s
 #   serving
 #   serving
-#   −2:00
-#   −1:30
 #   −1:00
+#   −0:45
 #   −0:30
+#   −0:15
 #   now
 #   Repair
 #   Reset

@@ -49,8 +49,8 @@
           - text: Shop
         - group
       - list:
-        - listitem: "Shop in my-redis: 200 for at least 13 s, then 504 for 13 s, then 500 for 1 s."
-        - listitem: "Database in my-redis: serving for at least 13 s, then silent for 13 s, then down for 0.0 s, then silent for 0.0 s, then down for 2 s."
+        - listitem: "Shop in my-redis: 200 for at least 6 s, then 504 for 3 s, then 500 for 2 s."
+        - listitem: "Database in my-redis: serving for at least 6 s, then silent for 3 s, then down for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "my-redis" [selected]
@@ -80,10 +80,9 @@
 #   my-redis
 #   Shop
 #   200
-#   504 · 13 s
+#   504
 #   Database
 #   serving
-#   silent · 13 s
 #   −1:00
 #   −0:45
 #   −0:30

@@ -52,7 +52,7 @@
     - tabpanel "Setup":
       - group:
         - button "Check the setup"
-        - status: 1 of 17 checks failed at 16:45:28.
+        - status: 1 of 17 checks failed at 11:40:33.
       - heading "demo-clustera" [level=2]
       - list:
         - listitem:

@@ -27,7 +27,7 @@
       - list:
         - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "Replication between demo-clustera and demo-clusterb: lag 5 ms."
+        - listitem: "Replication between demo-clustera and demo-clusterb: lag 1 ms."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -45,8 +45,8 @@
           - button "Repair" [disabled]
           - button "Break"
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 7 s."
-        - listitem: "Database in demo-clustera: serving for at least 7 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 6 s."
+        - listitem: "Database in demo-clustera: serving for at least 6 s."
   - paragraph: 1 attendee sees the shop
   - group:
     - text: Auto-refresh phones
@@ -87,7 +87,7 @@
 #   Active-
 #   Active
 #   replication
-#   lag 5 ms
+#   lag 1 ms
 # drawn:
 #   demo-clustera
 #   Shop

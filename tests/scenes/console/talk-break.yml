@@ -9,13 +9,13 @@
         - strong: No pod, no quorum, no database.
       - paragraph: "Its Service has no endpoint: 500."
       - heading "No pod, no quorum, no database." [level=2]
-      - paragraph: demo-clustera lost all 3 Redis pods. The shop fails with 500.
+      - paragraph: demo-clustera lost all 3 Redis pods. The Service has no endpoint, so the shop fails with 500.
       - group:
         - button "Next act" [disabled]
       - paragraph: Press nothing. Waiting for the pods in demo-clustera to come back.
       - paragraph: "Next: The pods return. In the lab, 500 turns into 504."
       - list:
-        - listitem: "demo-clustera: rec RecoveryReset · the operator is at work"
+        - listitem: "demo-clustera: rec RecoveringFirstPod · the operator is at work"
       - group: The same with kubectl
       - group: Pause, stop, clock and notes
       - group: Questions that audiences ask
@@ -26,7 +26,7 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has 1 endpoint. Database: down for 2 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveryReset."
+        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 2 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveringFirstPod."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "Replication between demo-clustera and demo-clusterb: paused."
       - group "demo-clustera":
@@ -51,19 +51,17 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 RecoveryReset Valid 56s":
+            - row "demo-clustera 3 7.22.0-28 RecoveringFirstPod Valid 42s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Terminating 0 26s":
-            - row "demo-clustera-1 2/2 Terminating 0 23s":
-            - row "demo-clustera-2 2/2 Terminating 0 22s":
+            - row "demo-clustera-0 0/2 Pending 0 3s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 18 s, then 500 for 2 s."
-        - listitem: "Database in demo-clustera: serving for 16 s, then down for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 2 s."
+        - listitem: "Database in demo-clustera: serving for 9 s, then down for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -88,13 +86,13 @@
 #   for 2 s
 #   Service
 #   testdb
-#   1 endpoint
+#   no endpoint
 #   Database
 #   down for 2 s
 #   0 of 3 pods
 #   no quorum
-#   Redis cluster (rec)
-#   RecoveryReset
+#   Redis cluster
+#   RecoveringFirstPod
 #   B
 #   demo-clusterb
 #   Shop
@@ -106,7 +104,7 @@
 #   serving
 #   3 of 3 pods ready
 #   quorum
-#   Redis cluster (rec)
+#   Redis cluster
 #   Running
 #   Active-
 #   Active

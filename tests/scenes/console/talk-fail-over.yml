@@ -3,7 +3,7 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Fail over, act 4 of 6" [level=2]
-      - timer "Length of the talk": 0:29
+      - timer "Length of the talk": 0:17
       - paragraph:
         - strong: Another cluster has had the data all along.
       - paragraph:
@@ -52,16 +52,16 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 83s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 57s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 29s":
-            - row "demo-clustera-1 2/2 Running 0 22s":
-            - row "demo-clustera-2 2/2 Running 0 22s":
+            - row "demo-clustera-0 2/2 Running 0 18s":
+            - row "demo-clustera-1 2/2 Running 0 15s":
+            - row "demo-clustera-2 2/2 Running 0 14s":
       - heading "testdb-federated endpoints" [level=3]
       - list:
         - listitem:
@@ -73,8 +73,8 @@
           - code: 10.244.1.2
           - text: Serving
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 18 s, then 500 for 10 s, then 504 for 12 s, then 200 for 6 s."
-        - listitem: "Database in demo-clustera: serving for 16 s, then down for 11 s, then silent for 17 s."
+        - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 6 s, then 504 for 5 s, then 200 for 6 s."
+        - listitem: "Database in demo-clustera: serving for 9 s, then down for 7 s, then silent for 10 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -128,17 +128,17 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500
+#   500 · 6 s
 #   504
 #   200
 #   Database
 #   serving
-#   down
-#   silent · 17 s
-#   −2:00
-#   −1:30
+#   down · 7 s
+#   silent · 10 s
 #   −1:00
+#   −0:45
 #   −0:30
+#   −0:15
 #   now
 #   Break
 #   Fail over

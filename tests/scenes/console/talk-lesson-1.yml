@@ -3,7 +3,7 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Lose one pod" [level=2]
-      - timer "Length of the talk": 0:54
+      - timer "Length of the talk": 0:33
       - paragraph:
         - text: This time I delete only one pod.
         - strong: The others are still a majority
@@ -26,9 +26,9 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has 1 endpoint. Database: down for 2 s. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "Replication between demo-clustera and demo-clusterb: active."
+        - listitem: "Replication between demo-clustera and demo-clusterb: paused."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -51,26 +51,26 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 108s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 73s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Terminating 0 54s":
-            - row "demo-clustera-1 2/2 Running 0 47s":
-            - row "demo-clustera-2 2/2 Running 0 47s":
+            - row "demo-clustera-0 2/2 Terminating 0 34s":
+            - row "demo-clustera-1 2/2 Running 0 31s":
+            - row "demo-clustera-2 2/2 Running 0 30s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 18 s, then 500 for 10 s, then 504 for 12 s, then 200 for 29 s, then 500 for 0.2 s, then 200 for 2 s."
-        - listitem: "Database in demo-clustera: serving for 16 s, then down for 11 s, then silent for 20 s, then serving for 20 s, then down for 0.2 s, then serving for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 6 s, then 504 for 5 s, then 200 for 20 s, then 500 for 0.4 s, then 200 for 1 s."
+        - listitem: "Database in demo-clustera: serving for 9 s, then down for 7 s, then silent for 11 s, then down for 0.1 s, then serving for 13 s, then down for 0.4 s, then serving for 1 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
       - option "demo-clusterb"
     - button "Refresh"
     - iframe
-  - paragraph: 1 attendee sees the shop
+  - paragraph: 1 has not refreshed
   - group:
     - text: Auto-refresh phones
     - combobox "Auto-refresh phones":
@@ -84,12 +84,13 @@
 #   A
 #   demo-clustera
 #   Shop
-#   200 OK
+#   500 Error
+#   for 2 s
 #   Service
 #   testdb
 #   1 endpoint
 #   Database
-#   serving
+#   down for 2 s
 #   2 of 3 pods ready
 #   quorum
 #   Redis Enterprise cluster (rec)
@@ -110,18 +111,16 @@
 #   Active-
 #   Active
 #   replication
-#   active
+#   paused
+#   refused
 # drawn:
 #   demo-clustera
 #   Shop
 #   200
 #   500
-#   504
 #   200
 #   Database
-#   serving
-#   down
-#   silent · 20 s
+#   silent
 #   serving
 #   −2:00
 #   −1:30

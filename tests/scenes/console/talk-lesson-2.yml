@@ -3,7 +3,7 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Break it again, prepared" [level=2]
-      - timer "Length of the talk": 1:09
+      - timer "Length of the talk": 0:43
       - paragraph:
         - text: Now I set up the failover first, and then I delete all pods again.
         - strong: Keep refreshing.
@@ -25,7 +25,7 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 200 OK via testdb-federated, served by the database in demo-clusterb. The Service has 2 endpoints. Database: down for 2 s. 1 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveryReset."
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb-federated, served by the database in demo-clusterb. The Service has 1 endpoint. Database: down for 2 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveryReset."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "Replication between demo-clustera and demo-clusterb: paused."
       - group "demo-clustera":
@@ -50,26 +50,26 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 RecoveryReset Valid 2m3s":
+            - row "demo-clustera 3 7.22.0-28 RecoveryReset Valid 83s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Terminating 0 16s":
-            - row "demo-clustera-1 2/2 Terminating 0 62s":
-            - row "demo-clustera-2 2/2 Running 0 62s":
+            - row "demo-clustera-0 2/2 Terminating 0 12s":
+            - row "demo-clustera-1 2/2 Terminating 0 41s":
+            - row "demo-clustera-2 2/2 Terminating 0 40s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 18 s, then 500 for 10 s, then 504 for 12 s, then 200 for 29 s, then 500 for 0.2 s, then 200 for 16 s."
-        - listitem: "Database in demo-clustera: serving for 16 s, then down for 11 s, then silent for 20 s, then serving for 20 s, then down for 0.2 s, then serving for 14 s, then down for 1 s."
+        - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 6 s, then 504 for 5 s, then 200 for 20 s, then 500 for 0.4 s, then 200 for 11 s."
+        - listitem: "Database in demo-clustera: serving for 9 s, then down for 7 s, then silent for 11 s, then down for 0.1 s, then serving for 13 s, then down for 0.4 s, then serving for 10 s, then down for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
       - option "demo-clusterb"
     - button "Refresh"
     - iframe
-  - paragraph: 1 attendee sees the shop
+  - paragraph: 1 has not refreshed
   - group:
     - text: Auto-refresh phones
     - combobox "Auto-refresh phones":
@@ -87,10 +87,10 @@
 #   via demo-clusterb
 #   Service
 #   testdb-federated
-#   2 endpoints
+#   1 endpoint
 #   Database
 #   down for 2 s
-#   1 of 3 pods
+#   0 of 3 pods
 #   no quorum
 #   Redis cluster (rec)
 #   RecoveryReset
@@ -117,14 +117,10 @@
 #   Shop
 #   200
 #   500
-#   504
 #   200
 #   200
 #   Database
-#   serving
-#   down
-#   silent · 20 s
-#   serving
+#   silent
 #   serving
 #   −2:00
 #   −1:30

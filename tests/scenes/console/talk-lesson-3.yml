@@ -3,13 +3,13 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Cut the link" [level=2]
-      - timer "Length of the talk": 1:32
+      - timer "Length of the talk": 0:59
       - paragraph:
         - text: Now the databases cannot reach each other.
         - strong: Each keeps taking writes
         - text: ", so their counts drift apart."
-      - heading "Every database has the same count." [level=2]
-      - paragraph: Each visit is a write, and replication carries it to the others.
+      - heading "Now each database counts alone." [level=2]
+      - paragraph: The link is cut, and Active-Active takes writes on both sides.
       - group:
         - button "Cut the link …" [disabled]
       - paragraph: Press nothing. The lesson ends by itself.
@@ -20,12 +20,12 @@
     - button "Other failures…"
     - group:
       - button "Start over"
-    - paragraph: Cut the link. Every database has the same count.
+    - paragraph: Cut the link. Now each database counts alone.
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: 62 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: 62 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: 56 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: 55 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "Replication between demo-clustera and demo-clusterb: link cut."
       - group "demo-clustera":
         - link "Open shop":
@@ -41,7 +41,7 @@
           - text: Shop
         - group:
           - button "Fail over" [disabled]
-          - button "Repair" [disabled]
+          - button "End fault"
           - button "Break" [disabled]
       - paragraph: "$ kubectl get rec # the Redis Enterprise cluster in demo-clustera"
       - region "The rec of the outage's cluster":
@@ -49,19 +49,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 2m26s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 98s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 25s":
-            - row "demo-clustera-1 2/2 Running 0 18s":
-            - row "demo-clustera-2 2/2 Running 0 17s":
+            - row "demo-clustera-0 2/2 Running 0 17s":
+            - row "demo-clustera-1 2/2 Running 0 14s":
+            - row "demo-clustera-2 2/2 Running 0 13s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 18 s, then 500 for 10 s, then 504 for 12 s, then 200 for 29 s, then 500 for 0.2 s, then 200 for 39 s."
-        - listitem: "Database in demo-clustera: serving for 16 s, then down for 11 s, then silent for 20 s, then serving for 20 s, then down for 0.2 s, then serving for 14 s, then down for 10 s, then serving for 13 s."
+        - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 6 s, then 504 for 5 s, then 200 for 20 s, then 500 for 0.4 s, then 200 for 27 s."
+        - listitem: "Database in demo-clustera: serving for 9 s, then down for 7 s, then silent for 11 s, then down for 0.1 s, then serving for 13 s, then down for 0.4 s, then serving for 10 s, then down for 7 s, then serving for 10 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -87,7 +87,7 @@
 #   testdb
 #   1 endpoint
 #   Database
-#   62 visits
+#   56 visits
 #   3 of 3 pods ready
 #   quorum
 #   Redis Enterprise cluster (rec)
@@ -100,7 +100,7 @@
 #   testdb
 #   1 endpoint
 #   Database
-#   62 visits
+#   55 visits
 #   3 of 3 pods ready
 #   quorum
 #   Redis Enterprise cluster (rec)
@@ -114,16 +114,11 @@
 #   Shop
 #   200
 #   500
-#   504
 #   200
 #   200
 #   Database
+#   silent
 #   serving
-#   down
-#   silent · 20 s
-#   serving
-#   serving
-#   down
 #   serving
 #   −2:00
 #   −1:30

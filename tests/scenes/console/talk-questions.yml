@@ -3,7 +3,7 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Takeaways" [level=2]
-      - timer "Length of the talk": 1:47
+      - timer "Length of the talk": 1:09
       - paragraph: Here are three things to take home.
       - paragraph:
         - strong: Ready pods are not a working database.
@@ -11,9 +11,9 @@
         - strong: Every call needs a timeout.
       - paragraph:
         - strong: The replica has to exist before the outage.
-      - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5.1 s."
+      - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5 s."
       - heading "The outage is over." [level=2]
-      - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5.1 s."
+      - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5 s."
       - paragraph: Take the audience's questions.
       - group: Questions that audiences ask
       - group: Lessons, replay and report
@@ -26,7 +26,7 @@
       - list:
         - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "Replication between demo-clustera and demo-clusterb: lag 2 ms."
+        - listitem: "Replication between demo-clustera and demo-clusterb: lag 0 ms."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -49,12 +49,12 @@
           - listitem: Every call needs a timeout.
           - listitem: The replica has to exist before the outage.
         - list:
-          - listitem: 23 s shop downtime
-          - listitem: 12 of 22 requests failed
+          - listitem: 11 s shop downtime
+          - listitem: 7 of 14 requests failed
           - listitem: 0 writes lost
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 10 s, then 504 for 12 s, then 200 for 21 s."
-        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 11 s, then silent for 20 s, then serving for 12 s."
+        - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 6 s, then 504 for 5 s, then 200 for 15 s."
+        - listitem: "Database in demo-clustera: serving for 10 s, then down for 7 s, then silent for 11 s, then down for 0.1 s, then serving for 8 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -101,22 +101,26 @@
 #   Active-
 #   Active
 #   replication
-#   lag 2 ms
+#   lag 0 ms
 # drawn:
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 10 s
-#   504 · 12 s
+#   500 · 6 s
+#   504 · 5 s
 #   200
 #   Database
 #   serving
-#   down · 11 s
-#   silent · 20 s
+#   down · 7 s
+#   silent · 11 s
 #   serving
+#   −0:05
 #   0:00
+#   0:05
+#   0:10
 #   0:15
-#   0:30
+#   0:20
+#   0:25
 #   Break
 #   Fail over
 #   Repair

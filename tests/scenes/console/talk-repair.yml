@@ -3,7 +3,7 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Repair, act 5 of 6" [level=2]
-      - timer "Length of the talk": 0:38
+      - timer "Length of the talk": 0:23
       - paragraph:
         - text: The operator restores the cluster, but
         - strong: the database needs its own recovery
@@ -49,19 +49,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 92s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 63s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 38s":
-            - row "demo-clustera-1 2/2 Running 0 31s":
-            - row "demo-clustera-2 2/2 Running 0 31s":
+            - row "demo-clustera-0 2/2 Running 0 24s":
+            - row "demo-clustera-1 2/2 Running 0 21s":
+            - row "demo-clustera-2 2/2 Running 0 20s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 18 s, then 500 for 10 s, then 504 for 12 s, then 200 for 15 s."
-        - listitem: "Database in demo-clustera: serving for 16 s, then down for 11 s, then silent for 20 s, then serving for 6 s."
+        - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 6 s, then 504 for 5 s, then 200 for 12 s."
+        - listitem: "Database in demo-clustera: serving for 9 s, then down for 7 s, then silent for 11 s, then down for 0.1 s, then serving for 5 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -114,12 +114,9 @@
 #   Shop
 #   200
 #   500
-#   504
 #   200
 #   Database
-#   serving
-#   down
-#   silent · 20 s
+#   silent
 #   −2:00
 #   −1:30
 #   −1:00

@@ -3,7 +3,7 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Watch, act 3 of 6" [level=2]
-      - timer "Length of the talk": 0:15
+      - timer "Length of the talk": 0:09
       - paragraph: Every pod is green.
       - paragraph:
         - strong: The pods are back, but the database is not.
@@ -18,6 +18,7 @@
       - paragraph: Press forward (→) to start Fail over.
       - group:
         - text: The same with kubectl
+        - paragraph: "In your terminal:"
         - code: export KUBECONFIG=…
         - button "Copy the command": Copy
         - status
@@ -131,19 +132,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 69s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 49s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 15s":
-            - row "demo-clustera-1 2/2 Running 0 8s":
-            - row "demo-clustera-2 2/2 Running 0 8s":
+            - row "demo-clustera-0 2/2 Running 0 10s":
+            - row "demo-clustera-1 2/2 Running 0 7s":
+            - row "demo-clustera-2 2/2 Running 0 6s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 18 s, then 500 for 10 s, then 504 for 4 s."
-        - listitem: "Database in demo-clustera: serving for 16 s, then down for 11 s, then silent for 3 s."
+        - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 7 s, then 504 for 2 s."
+        - listitem: "Database in demo-clustera: serving for 9 s, then down for 7 s, then silent for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -165,7 +166,7 @@
 #   demo-clustera
 #   Shop
 #   504 Timeout
-#   for 3 s
+#   for 2 s
 #   Service
 #   testdb
 #   1 endpoint
@@ -197,13 +198,13 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500
+#   500 · 7 s
 #   Database
 #   serving
-#   down
-#   −2:00
-#   −1:30
+#   down · 7 s
 #   −1:00
+#   −0:45
 #   −0:30
+#   −0:15
 #   now
 #   Break

@@ -13,8 +13,8 @@
     - listitem: "Replication between demo-clustera and demo-clusterb: paused."
 - region "History and requests":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for at least 17 s, then 500 for 14 s, then 504 for 27 s."
-    - listitem: "Database in demo-clustera: serving for at least 17 s, then down for 14 s, then silent for 27 s."
+    - listitem: "Shop in demo-clustera: 200 for at least 17 s, then 500 for 15 s, then 504 for 27 s."
+    - listitem: "Database in demo-clustera: serving for at least 17 s, then down for 15 s, then silent for 27 s."
   - paragraph: "Last 5 s: 47 got 504"
 - region "Playback":
   - button "Play"
@@ -231,11 +231,11 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 14 s
+#   500 · 15 s
 #   504 · 27 s
 #   Database
 #   serving
-#   down · 14 s
+#   down · 15 s
 #   silent · 27 s
 #   −1:00
 #   −0:45

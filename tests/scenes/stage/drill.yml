@@ -1,5 +1,5 @@
 - banner:
-  - heading "Drill 0:07" [level=1]
+  - heading "Drill 0:04" [level=1]
   - paragraph: "First alert: The shop in demo-clusterb times out with 504. No team has answered yet. Key A reveals the answer."
   - paragraph: LAB
   - status
@@ -10,8 +10,8 @@
     - listitem: "Replication between demo-clustera and demo-clusterb: unknown."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clusterb: 200 for at least 21 s, then 500 for 6 s, then 504 for 3 s."
-    - listitem: "Database in demo-clusterb: serving for at least 20 s, then down for 6 s, then silent for 3 s."
+    - listitem: "Shop in demo-clusterb: 200 for at least 8 s, then 500 for 5 s, then 504 for 3 s."
+    - listitem: "Database in demo-clusterb: serving for at least 8 s, then down for 5 s, then silent for 3 s."
   - paragraph: No attendees yet
   - figure "Your finding shop.example.com /drill":
     - button "QR code of the form's address":
@@ -54,7 +54,6 @@
 #   Shop
 #   200
 #   Database
-#   serving
 #   −1:00
 #   −0:30
 #   now

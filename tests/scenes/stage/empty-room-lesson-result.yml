@@ -8,11 +8,11 @@
     - listitem: 4 s shop downtime, all pods lost
     - listitem: 1 s shop downtime, one pod lost
   - list:
-    - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 3 s, then 200 for 3 s."
-    - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 4 s, then serving for 1 s."
+    - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 3 s, then 200 for 2 s."
+    - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 4 s, then serving for 2 s."
   - list:
-    - listitem: "Shop in demo-clustera: 200 for 8 s, then 500 for 0.3 s, then 200 for 1 s."
-    - listitem: "Database in demo-clustera: serving for 7 s, then down for 0.3 s, then serving for 1 s."
+    - listitem: "Shop in demo-clustera: 500 for 4 s, then 200 for 5 s, then 500 for 0.9 s, then 200 for 2 s."
+    - listitem: "Database in demo-clustera: down for 4 s, then serving for 5 s, then down for 0.1 s, then serving for 2 s."
 - contentinfo:
   - strong: "Next: Break it again, prepared"
 # drawn:
@@ -32,6 +32,7 @@
 #   One pod lost: demo-clustera
 #   Shop
 #   200
+#   500
 #   200
 #   Database
 #   serving

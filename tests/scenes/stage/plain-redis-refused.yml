@@ -9,13 +9,13 @@
     - listitem: "my-redis: the shop returns 500 Error via Redis client. Database: down for 2 s."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in my-redis: 200 for at least 13 s, then 504 for 13 s, then 500 for 1 s."
-    - listitem: "Database in my-redis: serving for at least 13 s, then silent for 13 s, then down for 0.0 s, then silent for 0.0 s, then down for 2 s."
+    - listitem: "Shop in my-redis: 200 for at least 6 s, then 504 for 3 s, then 500 for 1 s."
+    - listitem: "Database in my-redis: serving for at least 6 s, then silent for 3 s, then down for 2 s."
   - paragraph: 1 has not refreshed
-  - 'figure "Phones cannot reach this address: 127.0.0.1 :36951 Restart with --room"':
+  - 'figure "Phones cannot reach this address: 127.0.0.1 :42929 Restart with --room"':
     - strong:
       - text: "Phones cannot reach this address:"
-      - code: 127.0.0.1 :36951
+      - code: 127.0.0.1 :42929
     - paragraph: Restart with
     - list:
       - listitem:
@@ -33,11 +33,7 @@
 # drawn:
 #   my-redis
 #   Shop
-#   200
-#   504
 #   Database
-#   serving
-#   silent
 #   −1:00
 #   −0:30
 #   now

@@ -1,18 +1,18 @@
 - banner:
   - heading "No pod, no quorum, no database." [level=1]
-  - paragraph: demo-clustera lost all 3 Redis pods. The shop fails with 500.
+  - paragraph: demo-clustera lost all 3 Redis pods. The Service has no endpoint, so the shop fails with 500.
   - paragraph: LAB Break
   - img "Act 2 of 6"
   - status
 - main:
   - list:
-    - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has 1 endpoint. Database: down for 2 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveryReset."
+    - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 2 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveringFirstPod."
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "Replication between demo-clustera and demo-clusterb: paused."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for 18 s, then 500 for 2 s."
-    - listitem: "Database in demo-clustera: serving for 16 s, then down for 2 s."
+    - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 2 s."
+    - listitem: "Database in demo-clustera: serving for 9 s, then down for 2 s."
   - paragraph: 1 attendee sees 500
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
@@ -27,13 +27,13 @@
 #   for 2 s
 #   Service
 #   testdb
-#   1 endpoint
+#   no endpoint
 #   Database
 #   down for 2 s
 #   0 of 3 Redis pods ready
 #   no quorum (needs 2)
 #   Redis cluster (rec)
-#   RecoveryReset
+#   RecoveringFirstPod
 #   B
 #   demo-clusterb
 #   Shop
@@ -57,7 +57,6 @@
 #   Shop
 #   200
 #   Database
-#   serving
 #   −1:00
 #   −0:30
 #   now

@@ -1,18 +1,18 @@
 - banner:
   - heading "One lost pod cost 1 second." [level=1]
-  - paragraph: "Another pod took over, and the lost one returned without a person. Failed requests: 12 of 22 before, 0 of 4 now."
+  - paragraph: "Another pod took over, and the lost one returned without a person. Failed requests: 7 of 14 before, 0 of 2 now."
   - paragraph: LAB Lesson
   - status
 - main:
   - list:
-    - listitem: 23 s shop downtime, all pods lost
+    - listitem: 11 s shop downtime, all pods lost
     - listitem: 1 s shop downtime, one pod lost
   - list:
-    - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 10 s, then 504 for 12 s, then 200 for 21 s."
-    - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 11 s, then silent for 20 s, then serving for 12 s."
+    - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 6 s, then 504 for 5 s, then 200 for 15 s."
+    - listitem: "Database in demo-clustera: serving for 10 s, then down for 7 s, then silent for 11 s, then down for 0.1 s, then serving for 8 s."
   - list:
-    - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 0.2 s, then 200 for 7 s."
-    - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 0.2 s, then serving for 7 s."
+    - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 0.4 s, then 200 for 4 s."
+    - listitem: "Database in demo-clustera: serving for 14 s, then down for 0.4 s, then serving for 4 s."
 - contentinfo:
   - text: ← Takeaways
   - strong: "Next: Break it again, prepared →"
@@ -20,17 +20,21 @@
 #   All pods lost: demo-clustera
 #   Shop
 #   200
-#   500 · 10 s
-#   504 · 12 s
+#   500 · 6 s
+#   504 · 5 s
 #   200
 #   Database
 #   serving
-#   down · 11 s
-#   silent · 20 s
+#   down · 7 s
+#   silent · 11 s
 #   serving
+#   −0:05
 #   0:00
+#   0:05
+#   0:10
 #   0:15
-#   0:30
+#   0:20
+#   0:25
 # drawn:
 #   One pod lost: demo-clustera
 #   Shop
@@ -39,6 +43,10 @@
 #   Database
 #   serving
 #   serving
+#   −0:05
 #   0:00
+#   0:05
+#   0:10
 #   0:15
-#   0:30
+#   0:20
+#   0:25

@@ -5,14 +5,14 @@
   - status
 - main:
   - list:
-    - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has 1 endpoint. Database: down for 2 s. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-    - listitem: "Replication between demo-clustera and demo-clusterb: active."
+    - listitem: "Replication between demo-clustera and demo-clusterb: paused."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for 18 s, then 500 for 10 s, then 504 for 12 s, then 200 for 29 s, then 500 for 0.2 s, then 200 for 2 s."
-    - listitem: "Database in demo-clustera: serving for 16 s, then down for 11 s, then silent for 20 s, then serving for 20 s, then down for 0.2 s, then serving for 2 s."
-  - paragraph: 1 attendee sees the shop
+    - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 6 s, then 504 for 5 s, then 200 for 20 s, then 500 for 0.4 s, then 200 for 1 s."
+    - listitem: "Database in demo-clustera: serving for 9 s, then down for 7 s, then silent for 11 s, then down for 0.1 s, then serving for 13 s, then down for 0.4 s, then serving for 1 s."
+  - paragraph: 1 has not refreshed
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
       - img "QR code of the shop's address"
@@ -22,12 +22,13 @@
 #   A
 #   demo-clustera
 #   Shop
-#   200 OK
+#   500 Error
+#   for 2 s
 #   Service
 #   testdb
 #   1 endpoint
 #   Database
-#   serving
+#   down for 2 s
 #   2 of 3 Redis pods ready
 #   quorum
 #   Redis Enterprise cluster (rec)
@@ -48,14 +49,13 @@
 #   Active-
 #   Active
 #   replication
-#   active
+#   paused
+#   refused
 # drawn:
 #   demo-clustera
 #   Shop
 #   200
-#   200
 #   Database
-#   silent
 #   −2:00
 #   −1:00
 #   now

@@ -5,14 +5,14 @@
   - status
 - main:
   - list:
-    - listitem: "demo-clustera: the shop returns 200 OK via testdb-federated, served by the database in demo-clusterb. The Service has 2 endpoints. Database: down for 2 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveryReset."
+    - listitem: "demo-clustera: the shop returns 200 OK via testdb-federated, served by the database in demo-clusterb. The Service has 1 endpoint. Database: down for 2 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveryReset."
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "Replication between demo-clustera and demo-clusterb: paused."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for 18 s, then 500 for 10 s, then 504 for 12 s, then 200 for 29 s, then 500 for 0.2 s, then 200 for 16 s."
-    - listitem: "Database in demo-clustera: serving for 16 s, then down for 11 s, then silent for 20 s, then serving for 20 s, then down for 0.2 s, then serving for 14 s, then down for 1 s."
-  - paragraph: 1 attendee sees the shop
+    - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 6 s, then 504 for 5 s, then 200 for 20 s, then 500 for 0.4 s, then 200 for 11 s."
+    - listitem: "Database in demo-clustera: serving for 9 s, then down for 7 s, then silent for 11 s, then down for 0.1 s, then serving for 13 s, then down for 0.4 s, then serving for 10 s, then down for 2 s."
+  - paragraph: 1 has not refreshed
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
       - img "QR code of the shop's address"
@@ -26,7 +26,7 @@
 #   via demo-clusterb
 #   Service
 #   testdb-federated
-#   2 endpoints
+#   1 endpoint
 #   Database
 #   down for 2 s
 #   0 of 3 Redis pods ready
@@ -55,10 +55,7 @@
 #   demo-clustera
 #   Shop
 #   200
-#   200
-#   200
 #   Database
-#   silent
 #   −2:00
 #   −1:00
 #   now

@@ -1,17 +1,17 @@
 - banner:
-  - heading "Every database has the same count." [level=1]
-  - paragraph: Each visit is a write, and replication carries it to the others.
+  - heading "Now each database counts alone." [level=1]
+  - paragraph: The link is cut, and Active-Active takes writes on both sides.
   - paragraph: LAB Lesson
   - status
 - main:
   - list:
-    - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: 62 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-    - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: 62 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: 56 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: 55 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "Replication between demo-clustera and demo-clusterb: link cut."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for 18 s, then 500 for 10 s, then 504 for 12 s, then 200 for 29 s, then 500 for 0.2 s, then 200 for 39 s."
-    - listitem: "Database in demo-clustera: serving for 16 s, then down for 11 s, then silent for 20 s, then serving for 20 s, then down for 0.2 s, then serving for 14 s, then down for 10 s, then serving for 13 s."
+    - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 6 s, then 504 for 5 s, then 200 for 20 s, then 500 for 0.4 s, then 200 for 27 s."
+    - listitem: "Database in demo-clustera: serving for 9 s, then down for 7 s, then silent for 11 s, then down for 0.1 s, then serving for 13 s, then down for 0.4 s, then serving for 10 s, then down for 7 s, then serving for 10 s."
   - paragraph: 1 attendee sees the shop
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
@@ -27,7 +27,7 @@
 #   testdb
 #   1 endpoint
 #   Database
-#   62 visits
+#   56 visits
 #   3 of 3 Redis pods ready
 #   quorum
 #   Redis Enterprise cluster (rec)
@@ -40,7 +40,7 @@
 #   testdb
 #   1 endpoint
 #   Database
-#   62 visits
+#   55 visits
 #   3 of 3 Redis pods ready
 #   quorum
 #   Redis Enterprise cluster (rec)
@@ -54,9 +54,7 @@
 #   Shop
 #   200
 #   200
-#   200
 #   Database
-#   silent
 #   −2:00
 #   −1:00
 #   now

@@ -8,28 +8,32 @@
     - listitem: Every call needs a timeout.
     - listitem: The replica has to exist before the outage.
   - list:
-    - listitem: 23 s shop downtime in demo-clustera
-    - listitem: 12 of 22 requests failed
+    - listitem: 11 s shop downtime in demo-clustera
+    - listitem: 7 of 14 requests failed
     - listitem: 0 writes lost
   - list:
-    - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 10 s, then 504 for 12 s, then 200 for 21 s."
-    - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 11 s, then silent for 20 s, then serving for 12 s."
+    - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 6 s, then 504 for 5 s, then 200 for 15 s."
+    - listitem: "Database in demo-clustera: serving for 10 s, then down for 7 s, then silent for 11 s, then down for 0.1 s, then serving for 8 s."
 - contentinfo:
   - strong: "Next: Lose one pod →"
 # drawn:
 #   Shop
 #   200
-#   500 · 10 s
-#   504 · 12 s
+#   500 · 6 s
+#   504 · 5 s
 #   200
 #   Database
 #   serving
-#   down · 11 s
-#   silent · 20 s
+#   down · 7 s
+#   silent · 11 s
 #   serving
+#   −0:05
 #   0:00
+#   0:05
+#   0:10
 #   0:15
-#   0:30
+#   0:20
+#   0:25
 #   Break
 #   Fail over
 #   Repair

@@ -11,8 +11,8 @@
     - listitem: "Replication between demo-clustera and demo-clusterb: paused."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for 18 s, then 500 for 10 s, then 504 for 4 s."
-    - listitem: "Database in demo-clustera: serving for 16 s, then down for 11 s, then silent for 3 s."
+    - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 6 s, then 504 for 3 s."
+    - listitem: "Database in demo-clustera: serving for 9 s, then down for 7 s, then silent for 2 s."
   - paragraph: 1 attendee sees 504
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
@@ -24,7 +24,7 @@
 #   demo-clustera
 #   Shop
 #   504 Timeout
-#   for 3 s
+#   for 2 s
 #   Service
 #   testdb
 #   1 endpoint
@@ -57,6 +57,6 @@
 #   Shop
 #   200
 #   Database
-#   −2:00
 #   −1:00
+#   −0:30
 #   now

@@ -1,0 +1,282 @@
+- link "Skip to the recording":
+  - /url: "#record"
+- banner:
+  - heading "Three things to take home" [level=1]
+  - paragraph
+  - paragraph: SAMPLE REPLAY Takeaways
+  - status: 1:10 of 1:10
+- main:
+  - list:
+    - listitem: Ready pods are not a working database.
+    - listitem: Every call needs a timeout.
+    - listitem: The replica has to exist before the outage.
+  - list:
+    - listitem: 47 s shop downtime in demo-clustera
+    - listitem: 549 of 859 requests failed
+    - listitem: 0 writes lost
+- region "Playback":
+  - button "Play again"
+  - text: Seconds from the break
+  - slider "Seconds from the break": "70.218"
+  - text: Speed
+  - combobox "Speed":
+    - option "1×"
+    - option "4×" [selected]
+    - option "16×"
+  - link "Console":
+    - /url: /admin
+- region "A recording that comes with DemoApp":
+  - heading "A recording that comes with DemoApp" [level=2]
+  - paragraph: You have had no outage yet, so this one was recorded in the lab. Your first outage replaces it.
+  - navigation "Pages":
+    - link "Report":
+      - /url: /report
+  - region "Charts for demo-clustera":
+    - heading "demo-clustera" [level=3]:
+      - code: demo-clustera
+  - region "Charts for demo-clusterb":
+    - heading "demo-clusterb" [level=3]:
+      - code: demo-clusterb
+  - group: ▸ The whole run as a table
+  - heading "What has happened so far" [level=3]
+  - list "What has happened so far":
+    - listitem:
+      - time: 19:28:04
+      - code: demo-clustera
+      - text: Story (demo-clustera) finished, by presenter
+    - listitem:
+      - time: 19:28:04
+      - code
+      - text: Reset demo-clustera and demo-clusterb, by presenter (story)
+    - listitem:
+      - time: 19:28:03
+      - code: demo-clusterb
+      - text: testdb-federated has no endpoints
+    - listitem:
+      - time: 19:28:03
+      - code: demo-clustera
+      - text: testdb-federated has no endpoints
+    - listitem:
+      - time: 19:28:03
+      - code: demo-clustera
+      - text: "testdb-federated: demo-clusterb/demo-clusterb-0 Serving"
+    - listitem:
+      - time: 19:28:03
+      - code: demo-clusterb
+      - text: "testdb-federated: demo-clusterb-0 Serving"
+    - listitem:
+      - time: 19:28:03
+      - code: demo-clustera
+      - text: shop routed via testdb
+    - listitem:
+      - time: 19:28:03
+      - code
+      - text: Resetting demo-clustera and demo-clusterb, by presenter (story)
+    - listitem:
+      - time: 19:27:53
+      - code: demo-clustera
+      - text: Repaired demo-clustera, by presenter (story)
+    - listitem:
+      - time: 19:27:53
+      - code: demo-clusterb
+      - text: "testdb-federated: demo-clustera/demo-clustera-0 Serving, demo-clusterb-0 Serving"
+    - listitem:
+      - time: 19:27:53
+      - code: demo-clustera
+      - text: "testdb-federated: demo-clustera-0 Serving, demo-clusterb/demo-clusterb-0 Serving"
+    - listitem:
+      - time: 19:27:53
+      - code: demo-clustera
+      - text: testdb Serving
+    - listitem:
+      - time: 19:27:53
+      - code: demo-clusterb
+      - text: "testdb-federated: demo-clustera/demo-clustera-0 Down, demo-clusterb-0 Serving"
+    - listitem:
+      - time: 19:27:53
+      - code: demo-clustera
+      - text: "testdb-federated: demo-clustera-0 Down, demo-clusterb/demo-clusterb-0 Serving"
+    - listitem:
+      - time: 19:27:53
+      - code: demo-clustera
+      - text: testdb Down
+    - listitem:
+      - time: 19:27:52
+      - code: demo-clustera
+      - text: Repairing demo-clustera, by presenter (story)
+    - listitem:
+      - time: 19:27:42
+      - code: demo-clustera
+      - text: attendees see the shop again, via testdb-federated
+    - listitem:
+      - time: 19:27:42
+      - code
+      - text: Set up the failover between demo-clustera and demo-clusterb, by presenter (story)
+    - listitem:
+      - time: 19:27:42
+      - code: demo-clustera
+      - text: shop routed via testdb-federated
+    - listitem:
+      - time: 19:27:42
+      - code: demo-clustera
+      - text: "testdb-federated: demo-clustera-0 Silent, demo-clusterb/demo-clusterb-0 Serving"
+    - listitem:
+      - time: 19:27:42
+      - code: demo-clusterb
+      - text: "testdb-federated: demo-clustera/demo-clustera-0 Silent, demo-clusterb-0 Serving"
+    - listitem:
+      - time: 19:27:42
+      - code
+      - text: Setting up the failover between demo-clustera and demo-clusterb, by presenter (story)
+    - listitem:
+      - time: 19:27:32
+      - code: demo-clustera
+      - text: Finished breaking demo-clustera, by presenter (story)
+    - listitem:
+      - time: 19:27:32
+      - code: demo-clustera
+      - text: Redis cluster Running
+    - listitem:
+      - time: 19:27:31
+      - code: demo-clustera
+      - text: spec.clusterRecovery cleared
+    - listitem:
+      - time: 19:27:30
+      - code: demo-clustera
+      - text: demo-clustera-2 2/2 Running
+    - listitem:
+      - time: 19:27:25
+      - code: demo-clustera
+      - text: demo-clustera-2 1/2 Running
+    - listitem:
+      - time: 19:27:20
+      - code: demo-clustera
+      - text: demo-clustera-2 0/2 Running
+    - listitem:
+      - time: 19:27:19
+      - code: demo-clustera
+      - text: demo-clustera-2 0/2 ContainerCreating
+    - listitem:
+      - time: 19:27:19
+      - code: demo-clustera
+      - text: demo-clustera-2 0/2 Pending
+    - listitem:
+      - time: 19:27:19
+      - code: demo-clustera
+      - text: demo-clustera-1 2/2 Running
+    - listitem:
+      - time: 19:27:15
+      - code: demo-clustera
+      - text: demo-clustera-1 1/2 Running
+    - listitem:
+      - time: 19:27:10
+      - code: demo-clustera
+      - text: testdb Silent
+    - listitem:
+      - time: 19:27:10
+      - code: demo-clustera
+      - text: attendees get 504 via testdb
+    - listitem:
+      - time: 19:27:10
+      - code: demo-clustera
+      - text: demo-clustera-1 0/2 Running
+    - listitem:
+      - time: 19:27:10
+      - code: demo-clustera
+      - text: endpoints 10.244.0.8:11069
+    - listitem:
+      - time: 19:27:09
+      - code: demo-clustera
+      - text: demo-clustera-1 0/2 ContainerCreating
+    - listitem:
+      - time: 19:27:09
+      - code: demo-clustera
+      - text: demo-clustera-1 0/2 Pending
+    - listitem:
+      - time: 19:27:09
+      - code: demo-clustera
+      - text: Redis cluster Initializing
+    - listitem:
+      - time: 19:27:09
+      - code: demo-clustera
+      - text: demo-clustera-0 2/2 Running
+    - listitem:
+      - time: 19:27:05
+      - code: demo-clustera
+      - text: demo-clustera-0 1/2 Running
+    - listitem:
+      - time: 19:27:00
+      - code: demo-clustera
+      - text: demo-clustera-0 0/2 Running
+    - listitem:
+      - time: 19:26:59
+      - code: demo-clustera
+      - text: demo-clustera-0 0/2 ContainerCreating
+    - listitem:
+      - time: 19:26:59
+      - code: demo-clustera
+      - text: demo-clustera-0 0/2 Pending
+    - listitem:
+      - time: 19:26:59
+      - code: demo-clustera
+      - text: Redis cluster RecoveringFirstPod
+    - listitem:
+      - time: 19:26:57
+      - code: demo-clustera
+      - text: demo-clustera-1 deleted
+    - listitem:
+      - time: 19:26:57
+      - code: demo-clustera
+      - text: demo-clustera-2 deleted
+    - listitem:
+      - time: 19:26:57
+      - code: demo-clustera
+      - text: demo-clustera-2 0/2 Terminating
+    - listitem:
+      - time: 19:26:57
+      - code: demo-clustera
+      - text: demo-clustera-1 0/2 Terminating
+    - listitem:
+      - time: 19:26:57
+      - code: demo-clustera
+      - text: demo-clustera-0 deleted
+    - listitem:
+      - time: 19:26:57
+      - code: demo-clustera
+      - text: demo-clustera-0 0/2 Terminating
+    - listitem:
+      - time: 19:26:56
+      - code: demo-clustera
+      - text: attendees get 500 via testdb
+    - listitem:
+      - time: 19:26:56
+      - code: demo-clustera
+      - text: endpoints <none>
+    - listitem:
+      - time: 19:26:56
+      - code: demo-clustera
+      - text: testdb Down
+    - listitem:
+      - time: 19:26:56
+      - code: demo-clustera
+      - text: demo-clustera-0 2/2 Terminating
+    - listitem:
+      - time: 19:26:56
+      - code: demo-clustera
+      - text: demo-clustera-2 2/2 Terminating
+    - listitem:
+      - time: 19:26:56
+      - code: demo-clustera
+      - text: demo-clustera-1 2/2 Terminating
+    - listitem:
+      - time: 19:26:54
+      - code: demo-clustera
+      - text: Redis cluster RecoveryReset
+    - listitem:
+      - time: 19:26:54
+      - code: demo-clustera
+      - text: spec.clusterRecovery set to true
+    - listitem:
+      - time: 19:26:54
+      - code: demo-clustera
+      - text: Breaking demo-clustera, by presenter (story)
