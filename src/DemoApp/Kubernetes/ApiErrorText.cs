@@ -1,10 +1,11 @@
 using System.Net;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 
 namespace DemoApp.Kubernetes;
 
 /// <summary>Turns the body of an error response into one short line. It may come from a proxy, and not from the API server.</summary>
-internal static class ApiErrorText
+internal static partial class ApiErrorText
 {
     /// <summary>A Status may be longer than other texts, because that of a webhook or a validation has its cause at the end.</summary>
     private const int MaxStatusLength = 1000;
@@ -22,6 +23,8 @@ internal static class ApiErrorText
         }
         if (FindStatusMessage(text) is { } message)
         {
+            // Errors are public, and a user's name often contains a cloud account.
+            message = QuotedUser().Replace(message, "DemoApp's user");
             return message.Length > MaxStatusLength ? $"{message[..MaxStatusLength]}…" : message;
         }
 
@@ -39,4 +42,8 @@ internal static class ApiErrorText
             return null;
         }
     }
+
+    /// <summary>Matches the subject of a refusal, as in <c>User "anna" cannot list resource "pods"</c>.</summary>
+    [GeneratedRegex("""\b[Uu]ser "[^"]*"(?: \(groups=[^)]*\))?""")]
+    private static partial Regex QuotedUser();
 }

@@ -17,7 +17,12 @@ internal sealed class ConnectionErrorHandler : DelegatingHandler
             // SocketsHttpHandler does not wrap the error of a connection that is reset just after it was accepted.
             throw new HttpRequestException($"the connection was lost: {e.Message}", e);
         }
-        catch (HttpRequestException e) when (e.InnerException is not (null or SocketException))
+        catch (HttpRequestException e) when (e.InnerException is SocketException cause)
+        {
+            // The outer message adds the server's address, which visitors must not read. The log has it.
+            throw new HttpRequestException(e.HttpRequestError, cause.Message, e);
+        }
+        catch (HttpRequestException e) when (e.InnerException is not null)
         {
             // The outer message only says "see inner exception" or "an error occurred".
             var what = e.HttpRequestError == HttpRequestError.SecureConnectionError ? "TLS handshake failed" : "the connection was lost";

@@ -32,6 +32,27 @@ public sealed class ApiErrorTests
     }
 
     [Fact]
+    public async Task Refusal_DoesNotNameTheUser()
+    {
+        const string Status = """{"message":"recs is forbidden: User \"arn:aws:iam::123456789012:user/anna\" cannot patch \"recs\""}""";
+        await using var server = await StartAsync(http => RespondAsync(http, 403, Status));
+
+        Assert.Equal(
+            "a refused the patch: recs is forbidden: DemoApp's user cannot patch \"recs\"", (await PatchAsync(server.Config)).Message);
+    }
+
+    [Fact]
+    public async Task RefusedConnection_DoesNotNameTheServer()
+    {
+        using var http = new HttpClient(new ConnectionErrorHandler { InnerHandler = new SocketsHttpHandler() });
+
+        var error = await Assert.ThrowsAsync<HttpRequestException>(() => http.GetAsync($"http://127.0.0.1:{FreePort.Next()}", Ct));
+
+        Assert.Equal(HttpRequestError.ConnectionError, error.HttpRequestError);
+        Assert.DoesNotContain("127.0.0.1", error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Patch_ThatOnlyItsRetriesRuleOut_MayHaveTakenEffect()
     {
         var requests = 0;

@@ -28,6 +28,7 @@ internal sealed class CredentialPlugin(
     private CachedToken? cached;
     private Task<string>? run;
     private DateTimeOffset nextRun;
+    private bool hasShownFailure;
 
     /// <exception cref="HttpRequestException">There is no valid token, and the plugin failed.</exception>
     public async Task<AuthenticationHeaderValue> GetAuthenticationHeaderAsync(CancellationToken cancellationToken)
@@ -72,7 +73,9 @@ internal sealed class CredentialPlugin(
     {
         try
         {
-            var (token, expiry) = await new PluginProcess(source, folder, cluster, time).RunAsync(disposed.Token);
+            var process = new PluginProcess(source, folder, cluster, time) { ShowFailure = ShowFirstFailure };
+            var (token, expiry) = await process.RunAsync(disposed.Token);
+            hasShownFailure = false;
             lock (gate)
             {
                 var now = time.GetUtcNow();
@@ -89,6 +92,16 @@ internal sealed class CredentialPlugin(
                 nextRun = time.GetUtcNow() + MinInterval;
             }
             throw;
+        }
+    }
+
+    /// <summary>A failing plugin runs every few seconds. Only one run goes on at a time, so the flag needs no lock.</summary>
+    private void ShowFirstFailure(string output)
+    {
+        if (!hasShownFailure)
+        {
+            hasShownFailure = true;
+            Console.Error.WriteLine($"The credential plugin {source.Execution.Command} failed: {output}");
         }
     }
 

@@ -23,6 +23,9 @@ internal sealed class PluginProcess(KubeconfigPlugin source, string folder, Kube
     /// <summary>Gets the plugin's prompts, such as the code of a device sign-in.</summary>
     public Action<string> ShowPrompt { get; init; } = Console.Error.WriteLine;
 
+    /// <summary>Gets a failing plugin's output. It may name a cloud account, so it stays out of the error, which is public.</summary>
+    public Action<string> ShowFailure { get; init; } = Console.Error.WriteLine;
+
     /// <exception cref="HttpRequestException">The plugin cannot start, times out, fails, or returns no token.</exception>
     public async Task<(string Token, DateTimeOffset? Expiry)> RunAsync(CancellationToken ct)
     {
@@ -40,8 +43,8 @@ internal sealed class PluginProcess(KubeconfigPlugin source, string folder, Kube
             await exit;
             if (process.ExitCode != 0)
             {
-                var message = (await error).Trim().ReplaceLineEndings(" ");
-                throw Failed($"exited with code {process.ExitCode}: {message}");
+                ShowFailure((await error).Trim());
+                throw Failed($"exited with code {process.ExitCode}. DemoApp has printed its output");
             }
             return Parse(await output);
         }

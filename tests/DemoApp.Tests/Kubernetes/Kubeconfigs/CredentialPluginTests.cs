@@ -77,19 +77,20 @@ public sealed class CredentialPluginTests : IDisposable
     }
 
     [Theory]
-    [InlineData("echo denied >&2; exit 3", "the credential plugin sh exited with code 3: denied")]
-    [InlineData("echo '{}'", "the credential plugin sh returned no status.token")]
+    [InlineData("echo denied >&2; exit 3", "the credential plugin sh exited with code 3. DemoApp has printed its output", "denied")]
+    [InlineData("echo '{}'", "the credential plugin sh returned no status.token", null)]
     [CiTier]
-    public async Task Plugin_ThatGivesNoToken_FailsWithTheReason(string script, string message)
+    public async Task Plugin_ThatGivesNoToken_FailsWithTheReason(string script, string message, string? output)
     {
         await File.WriteAllTextAsync(PathOf("plugin.sh"), script, Ct);
         var text = new KubeconfigText(
             $"users: [{{name: u, user: {{exec: {{command: sh, args: ['{PathOf("plugin.sh")}']}}}}}}]", folder.FullName);
-        var process = new PluginProcess(text.Users["u"].Plugin!, folder.FullName, null, time);
+        string? shown = null;
+        var process = new PluginProcess(text.Users["u"].Plugin!, folder.FullName, null, time) { ShowFailure = errors => shown = errors };
 
         var error = await Assert.ThrowsAsync<HttpRequestException>(() => process.RunAsync(Ct));
 
-        Assert.Equal(message, error.Message);
+        Assert.Equal((message, output), (error.Message, shown));
     }
 
     /// <param name="expected">The authority that the plugin gets. The script returns it as its token.</param>
