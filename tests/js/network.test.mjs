@@ -1,7 +1,7 @@
 import test from "node:test";
 import assert from "node:assert/strict";
 
-globalThis.document = { addEventListener() {} };
+globalThis.document = { addEventListener() {}, querySelector: () => null };
 const { refreshDelay } = await import("../../wwwroot/js/shop/refresh-timer.js");
 
 test("a room that refreshes every 4 s spreads over 3 to 5 s, and one that does not asks about it now and then", () => {

@@ -26,11 +26,12 @@ public sealed class OtherSitesTests(RunningApplication program) : IClassFixture<
     {
         using var client = program.Client();
         var cookie = await client.CookieAsync();
+        var json = AccessTable.Rows.First(row => (row.Method, row.Address) == (method, address)).Body ?? "{}";
         var shop = address.Contains("/cart", StringComparison.Ordinal);
         foreach (var mark in Marks.Where(mark => !shop || mark.Value != "same-site"))
         {
             using var body = address.StartsWith("/api", StringComparison.Ordinal) || address == "/mcp"
-                ? new StringContent("""{"product":"none"}""", Encoding.UTF8, "application/json")
+                ? new StringContent(json, Encoding.UTF8, "application/json")
                 : new StringContent("passcode=" + RunningApplication.Passcode, Encoding.UTF8, "application/x-www-form-urlencoded");
             using var answer = await client.SendAsync(new(method), address, body, ("Cookie", cookie), mark);
             Assert.True(answer.StatusCode == HttpStatusCode.Forbidden, $"{method} {address} with {mark}: {(int)answer.StatusCode}");

@@ -159,7 +159,11 @@ public sealed class WholeSnapshotTests
                 Finalizers = ["example.com/hold"],
                 UnreadySince = Noon.AddMinutes(-2),
             },
-            new("operator", Ready: "1/1", Status: "Running", Restarts: "0", Age: "5h", CreatedAt: Noon.AddHours(-5)) { Uid = "uid-other" },
+            new("operator", Ready: "1/1", Status: "Running", Restarts: "0", Age: "5h", CreatedAt: Noon.AddHours(-5))
+            {
+                Uid = "uid-other",
+                IsOfOtherWorkload = true,
+            },
         ];
 
         var built = Build(new() { Pods = pods }).Pods;
