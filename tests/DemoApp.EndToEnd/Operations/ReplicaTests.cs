@@ -125,7 +125,7 @@ public sealed class ReplicaTests(ReplicaTests.LabWithReplica shared) : SharedLab
             var refused = await replica.AskAsync(Requests.Federate);
             Assert.Equal("Emergency stop", $"{refused.Body["title"]}");
             Assert.Contains("by presenter (wrong cluster)", refused.Body["detail"]!.GetValue<string>(), StringComparison.Ordinal);
-            Assert.Contains("DELETE /api/v1/operations/stop", refused.Body["detail"]!.GetValue<string>(), StringComparison.Ordinal);
+            Assert.Contains("Until the stop is lifted", refused.Body["detail"]!.GetValue<string>(), StringComparison.Ordinal);
         }
         Assert.Equal(HttpStatusCode.OK, (await late.AskAsync("", "/stop", HttpMethod.Delete)).Status);
         await StopAsync(Replica, isPressed: false);

@@ -135,6 +135,9 @@ public sealed class TalkTests
         await Expect(projector.Locator(".replay-mark")).ToHaveTextAsync("REPLAY");
         // The back key jumps from stop to stop without playing.
         await projector.Keyboard.PressAsync("End");
+        await Expect(projector.Locator("#act")).ToHaveTextAsync("Takeaways");
+        await projector.Keyboard.PressAsync("PageUp");
+        await Expect(projector.Locator("#act")).ToHaveTextAsync("Healthy");
         var acts = new List<string>();
         while (acts.LastOrDefault() != "Healthy" && acts.Count < 20)
         {
