@@ -75,7 +75,7 @@ public sealed class SwaggerExamplesTests(SharedLab shared) : SharedLabTests(shar
     }
 
     [Fact]
-    public async Task Page_BeginsWithTheWalkthroughsTags_AndItsLinksShowTheirCallsInTheSameTab()
+    public async Task Page_BeginsWithTheWalkthroughsTags_AndItsLinksOpenTheirCallsInTheSameTab()
     {
         var address = $"{Lab.Address}swagger/index.html";
         var page = await (await BrowsersAsync()).OpenAsync(address);
@@ -86,10 +86,15 @@ public sealed class SwaggerExamplesTests(SharedLab shared) : SharedLabTests(shar
         {
             // Swagger UI animates the scroll, and the end of one animation would stop the next.
             await page.GotoAsync(address);
-            await page.Locator(".info").GetByRole(AriaRole.Link, new() { Name = $"{method} {path}", Exact = true }).ClickAsync();
+            var link = page.Locator(".info").GetByRole(AriaRole.Link, new() { Name = $"{method} {path}", Exact = true });
+            await link.ClickAsync();
 
             var call = page.Locator($".opblock-{method.ToLowerInvariant()}:has([data-path='{path}'])");
             await Until.SeenAsync($"{path} at the top", async () => (await call.BoundingBoxAsync())!.Y, y => y is > -1 and < 20);
+            await Expect(call.GetByText("Try it out")).ToBeVisibleAsync();
+
+            await link.DispatchEventAsync("click");
+            await Expect(call.Locator("button[aria-expanded='false']")).ToHaveCountAsync(0);
         }
     }
 
