@@ -7,14 +7,22 @@ namespace DemoApp.Features.Audience;
 /// <summary>Counts the roster when asked, alone or together with what the other replicas have shared.</summary>
 internal sealed class AudienceView(AttendeeRoster roster, TimeProvider time)
 {
+    /// <summary>Anybody can ask, and a count takes time for each attendee. So callers share a count of more than this many.</summary>
+    private const int MaxUnshared = 300;
+
+    private static readonly TimeSpan SharedFor = TimeSpan.FromSeconds(1);
+
+    private Counted? own;
+    private Counted? room;
+
     /// <summary>The shares of the other living replicas.</summary>
     public IReadOnlyList<AudienceShare> Peers { get; set; } = [];
 
     /// <summary>The attendees of this replica. Metrics use it, because a query adds up the replicas.</summary>
-    public AudienceSnapshot Current => Count([]);
+    public AudienceSnapshot Current => Share(ref own, []);
 
     /// <summary>The attendees of all replicas. One whom several have served counts once, with the latest outcome.</summary>
-    public AudienceSnapshot Room => Count(Peers);
+    public AudienceSnapshot Room => Share(ref room, Peers);
 
     public WriteLedger Ledger => new(roster.Acknowledged, [.. roster.All().SelectMany(Entries)]);
 
@@ -30,6 +38,18 @@ internal sealed class AudienceView(AttendeeRoster roster, TimeProvider time)
             group record.Writes by KeyOf(attendee, record.MadeAt);
         var byKey = checks.ToDictionary(writes => writes.Key, writes => writes.Max());
         return new(byKey.Values.Sum(), byKey);
+    }
+
+    private AudienceSnapshot Share(ref Counted? last, IReadOnlyList<AudienceShare> peers)
+    {
+        if (Volatile.Read(ref last) is { Snapshot.Attendees: > MaxUnshared } known && time.GetElapsedTime(known.Timestamp) < SharedFor)
+        {
+            return known.Snapshot;
+        }
+
+        var snapshot = Count(peers);
+        Volatile.Write(ref last, new(snapshot, time.GetTimestamp()));
+        return snapshot;
     }
 
     private AudienceSnapshot Count(IReadOnlyList<AudienceShare> peers)
@@ -74,4 +94,6 @@ internal sealed class AudienceView(AttendeeRoster roster, TimeProvider time)
 
     /// <summary>Keys are stored and shared, and an attendee's id opens their cart.</summary>
     private static string Hash(string text) => Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(text)), 0, 6);
+
+    private sealed record Counted(AudienceSnapshot Snapshot, long Timestamp);
 }

@@ -11,6 +11,25 @@ public sealed class AudienceViewTests
     private static readonly string[] Sites = ["a", "b"];
 
     [Theory]
+    [InlineData(300, 301)]
+    [InlineData(301, 301)]
+    public void Count_OfALargeRoom_IsSharedForASecond(int attendees, int atOnce)
+    {
+        var (roster, clock) = (CreateRoster(), new TestClock());
+        var view = new AudienceView(roster, clock);
+        Enumerable.Range(1, attendees).ToList().ForEach(Visit);
+        Assert.Equal(attendees, view.Room.Attendees);
+
+        Visit(attendees + 1);
+
+        Assert.Equal(atOnce, view.Room.Attendees);
+        clock.Advance(TimeSpan.FromSeconds(1));
+        Assert.Equal(attendees + 1, view.Room.Attendees);
+
+        void Visit(int phone) => roster.Meet($"phone-{phone}").Answered(default, "a", DateTimeOffset.UnixEpoch);
+    }
+
+    [Theory]
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(3)]

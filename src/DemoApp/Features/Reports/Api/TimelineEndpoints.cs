@@ -22,6 +22,7 @@ internal sealed class TimelineAnswers(EventLog events, SecondLog seconds, Reques
     private const int MostMinutes = SecondLog.Kept / 60;
     private static readonly TimeSpan BandLength = TimeSpan.FromMinutes(15);
     private volatile Written? last;
+    private volatile Drawn? lastBands;
     private readonly ConcurrentDictionary<bool, (long Sequence, int Clusters, ReplayedLog Log)> replayedByIsHidden = [];
 
     /// <param name="minutes">How far back, without <paramref name="after"/>.</param>
@@ -45,13 +46,25 @@ internal sealed class TimelineAnswers(EventLog events, SecondLog seconds, Reques
                 DateTimeOffset.FromUnixTimeSeconds(now), SecondColumns.Of(names, seconds.Between(from)),
                 [.. EventsAfter(seen, isHidden).Where(e => after is not null || e.At >= begin)], key.Sequence)
             {
-                Bands = ReadBands(names, time.GetUtcNow()),
+                Bands = ShareBands(names, time.GetUtcNow()),
                 Start = after is null ? Replay(isHidden).ClustersBefore(begin) : null,
                 StartAt = after is null ? DateTimeOffset.FromUnixTimeSeconds(Math.Max(from, seconds.FirstRecorded ?? now)) : null,
             },
             LiveMessage.Options);
         last = new(key, bytes);
         return bytes;
+    }
+
+    /// <summary>Every answer has the same bands, whatever it asks for, so they are built once for each second and event.</summary>
+    private ImmutableArray<SiteBands> ShareBands(ImmutableArray<string> names, DateTimeOffset now)
+    {
+        var key = (now.ToUnixTimeSeconds(), events.Sequence, seconds.Between(now.ToUnixTimeSeconds() - SecondLog.MaxDrift).Length);
+        if (lastBands is not { } drawn || drawn.Key != key)
+        {
+            lastBands = drawn = new(key, ReadBands(names, now));
+        }
+
+        return drawn.Bands;
     }
 
     private ImmutableArray<SiteBands> ReadBands(ImmutableArray<string> names, DateTimeOffset now)
@@ -82,6 +95,8 @@ internal sealed class TimelineAnswers(EventLog events, SecondLog seconds, Reques
         replayedByIsHidden[isHidden] = (sequence, baseline.Count, log);
         return log;
     }
+
+    private sealed record Drawn((long Second, long Event, int RecentRows) Key, ImmutableArray<SiteBands> Bands);
 
     private sealed record Written((long, long, long, long, bool, bool) Key, byte[] Bytes);
 }
