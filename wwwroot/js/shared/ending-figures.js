@@ -35,7 +35,8 @@ export function endingFigures(report, { cluster, beganAt }, namesCluster = false
 function writesFigure({ writes, writeCoverage }, lostOrMissing) {
   const lost = writes?.lost ?? 0, missing = lostOrMissing - lost;
   const isOnlyMissing = missing > 0 && lost === 0, shown = isOnlyMissing ? missing : lost;
-  const parts = [`${shown === 1 ? "write" : "writes"} ${isOnlyMissing ? "still missing" : "lost"}`];
+  const noun = shown === 1 ? "write" : "writes";
+  const parts = [isOnlyMissing ? `${noun} still missing` : `${noun} lost`];
   if (missing > 0 && lost > 0) parts.push(`${count(missing)} still missing`);
   if (writeCoverage?.unchecked) parts.push(`${count(writeCoverage.checked)} of ${count(writeCoverage.total)} checked`);
   return { text: count(shown), label: parts.join(", ") };
