@@ -35,8 +35,7 @@ internal sealed class MadeUpShop(TestdbSites sites, AttendeeWrites writes, ShopP
         {
             writes.Acknowledge(write);
         }
-        var report = write is null
-            ? WriteReport.None : writes.Report(write, site.Route, [.. write.Claims.Select(claim => claim.LatestCount)], cartSince: 0);
+        var report = write is null ? WriteReport.None : writes.Report(write, site.Route, WithAllMarks(write), cartSince: 0);
         await page.WriteAsync(context, site.Config.Name, state with { Cart = write is null ? Cart.Empty : Filled, Writes = report });
     }
 
@@ -51,4 +50,7 @@ internal sealed class MadeUpShop(TestdbSites sites, AttendeeWrites writes, ShopP
         context.Response.StatusCode = StatusCodes.Status303SeeOther;
         context.Response.Headers.Location = CartForm.PageOf(sites.Home.Config.Name) + "#cart";
     }
+
+    private static CartReply WithAllMarks(AttendeeWrite write) =>
+        new([], [.. write.Claims.Select(claim => claim.LatestCount)], new long[write.Claims.Length]);
 }

@@ -52,12 +52,13 @@ internal sealed class Attendee
 
     /// <summary>Adds what the attendee's cookie says, which other replicas and earlier processes have written.</summary>
     /// <param name="issuesNumber">Whether a write begins at this site. It gets the returned claim's <see cref="Claim.Issued"/>.</param>
-    public Claim Merge(Claim fromCookie, bool issuesNumber)
+    /// <param name="expiredAt">Redis may have let the marks of a claim expire if its last write came before this time.</param>
+    public Claim Merge(Claim fromCookie, bool issuesNumber, DateTimeOffset expiredAt)
     {
         lock (gate)
         {
             var index = IndexOf(fromCookie.Site);
-            var claim = sites[index].Claim.Union(fromCookie);
+            var claim = sites[index].Claim.UnlessIdleSince(expiredAt).Union(fromCookie.UnlessIdleSince(expiredAt));
             if (issuesNumber)
             {
                 claim = claim.WithNextNumber();
@@ -68,7 +69,7 @@ internal sealed class Attendee
     }
 
     /// <summary>Returns false if the write was acknowledged before.</summary>
-    public bool Acknowledge(string site, long number, bool isCounted)
+    public bool Acknowledge(string site, long number, bool isCounted, DateTimeOffset now)
     {
         lock (gate)
         {
@@ -79,7 +80,7 @@ internal sealed class Attendee
                 return false;
             }
             known = isCounted ? known with { Count = known.Count + 1 } : known with { FromFrame = known.FromFrame + 1 };
-            sites = sites.SetItem(index, known with { Claim = known.Claim.Add(new(number, number)) });
+            sites = sites.SetItem(index, known with { Claim = known.Claim.Add(new(number, number)) with { WrittenAt = now } });
             return true;
         }
     }

@@ -34,7 +34,7 @@ internal sealed class AttendeeRoster(AudienceOptions options, TimeProvider time)
     /// <param name="isCounted">Whether the room's figures include it. The writer's own page always does.</param>
     public void Acknowledge(Attendee attendee, string site, long number, bool isCounted = true)
     {
-        if (attendee.Acknowledge(site, number, isCounted) && isCounted)
+        if (attendee.Acknowledge(site, number, isCounted, time.GetUtcNow()) && isCounted)
         {
             Interlocked.Increment(ref acknowledged);
         }

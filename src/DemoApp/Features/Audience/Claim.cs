@@ -5,7 +5,8 @@ namespace DemoApp.Features.Audience;
 /// <summary>The numbers of an attendee's writes at one site. A number is issued once, so a write that failed leaves a gap.</summary>
 /// <param name="Issued">The highest number that a write has got.</param>
 /// <param name="Acknowledged">The writes that succeeded, in ascending ranges that do not touch.</param>
-internal sealed record Claim(string Site, long Issued, ImmutableArray<NumberRange> Acknowledged)
+/// <param name="WrittenAt">When the last of them succeeded.</param>
+internal sealed record Claim(string Site, long Issued, ImmutableArray<NumberRange> Acknowledged, DateTimeOffset WrittenAt = default)
 {
     /// <summary>A page looks for this many of the latest writes.</summary>
     public const int Window = 1000;
@@ -25,6 +26,12 @@ internal sealed record Claim(string Site, long Issued, ImmutableArray<NumberRang
 
     public Claim WithNextNumber() => this with { Issued = Issued + 1 };
 
+    /// <summary>Forgets the acknowledged writes if none has succeeded since that time. Their numbers stay issued.</summary>
+    public Claim UnlessIdleSince(DateTimeOffset time) => WrittenAt < time && !Acknowledged.IsEmpty ? new(Site, Issued, []) : this;
+
+    /// <summary>Counts the writes of <see cref="Latest"/> that have this number or a higher one.</summary>
+    public long CountLatestFrom(long number) => Latest.Sum(range => Math.Clamp(range.Last - number + 1, 0, range.Count));
+
     public bool Contains(NumberRange numbers) => Acknowledged.Any(range => range.First <= numbers.First && numbers.Last <= range.Last);
 
     public Claim Add(NumberRange added)
@@ -36,7 +43,8 @@ internal sealed record Claim(string Site, long Issued, ImmutableArray<NumberRang
         // Nearly every write directly follows the one before.
         if (Acknowledged is [.., var last] && last.Last + 1 == added.First)
         {
-            return new(Site, Math.Max(Issued, added.Last), Acknowledged.SetItem(Acknowledged.Length - 1, last with { Last = added.Last }));
+            var extended = Acknowledged.SetItem(Acknowledged.Length - 1, last with { Last = added.Last });
+            return new(Site, Math.Max(Issued, added.Last), extended, WrittenAt);
         }
         var before = Acknowledged.Where(range => range.Last + 1 < added.First).ToArray();
         var after = Acknowledged.Where(range => range.First - 1 > added.Last).ToArray();
@@ -45,13 +53,14 @@ internal sealed record Claim(string Site, long Issued, ImmutableArray<NumberRang
             added = new(Math.Min(added.First, touching.First), Math.Max(added.Last, touching.Last));
         }
         NumberRange[] all = [.. before, added, .. after];
-        return new(Site, Math.Max(Issued, added.Last), [.. all.TakeLast(MaxRanges)]);
+        return new(Site, Math.Max(Issued, added.Last), [.. all.TakeLast(MaxRanges)], WrittenAt);
     }
 
     public Claim Union(Claim other)
     {
         var union = other.Acknowledged.Aggregate(this, (claim, range) => claim.Add(range));
-        return other.Issued > union.Issued ? union with { Issued = other.Issued } : union;
+        var writtenAt = other.WrittenAt > WrittenAt ? other.WrittenAt : WrittenAt;
+        return union with { Issued = Math.Max(union.Issued, other.Issued), WrittenAt = writtenAt };
     }
 
     private static ImmutableArray<NumberRange> TakeLatest(ImmutableArray<NumberRange> ranges)

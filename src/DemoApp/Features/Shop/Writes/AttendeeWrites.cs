@@ -58,11 +58,11 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Co
     public void Acknowledge(AttendeeWrite write) =>
         roster.Acknowledge(write.Attendee, write.Site, write.Number, isCounted: !write.IsFromFrame);
 
-    /// <param name="marks">For each of the write's claims, how many marks the database has.</param>
+    /// <param name="reply">What the database has of the write's claims.</param>
     /// <param name="cartSince">The <see cref="CartLog.EarliestTime"/> of the cart in that database.</param>
-    public WriteReport Report(AttendeeWrite write, TestdbRoute route, long[] marks, long cartSince)
+    public WriteReport Report(AttendeeWrite write, TestdbRoute route, CartReply reply, long cartSince)
     {
-        var seen = ImmutableArray.CreateBuilder<WriteRecord>(marks.Length);
+        var seen = ImmutableArray.CreateBuilder<WriteRecord>(write.Claims.Length);
         var isOwnDatabase = route.Endpoint == ownEndpoints[write.Here];
         var isCheck = !write.IsFromFrame && write.Claims.Any(claim => claim.LatestCount > 0);
         var doubts = write.Session.Doubts;
@@ -71,10 +71,10 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Co
         {
             // This request's own write is in no claim yet, and went to this database.
             var ownWrite = index == write.Here ? 1 : 0;
-            var expected = claim.LatestCount + ownWrite;
+            var expected = claim.CountLatestFrom(reply.OldestKept[index]) + ownWrite;
             // Redis may evict a cart and keep its marks. The changes from before the cart's first change are then gone.
             var evicted = write.Session.HistoryAt(claim.Site).CountChangesBefore(cartSince, claim);
-            var found = Math.Min(marks[index] + ownWrite, expected - evicted);
+            var found = Math.Min(reply.Marks[index] + ownWrite, Math.Max(0, expected - evicted));
             if (expected > 0)
             {
                 var sight = new WriteSight(claim.Site, route.Site, isOwnDatabase, expected, found)
@@ -86,7 +86,8 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Co
                 seen.Add(roster.See(viewer, sight));
             }
         }
-        var report = new WriteReport(seen.DrainToImmutable(), write.Claims.Any(claim => claim.HasEarlier));
+        var hasEarlier = write.Claims.Any(claim => claim.HasEarlier) || reply.OldestKept.Any(number => number > 1);
+        var report = new WriteReport(seen.DrainToImmutable(), hasEarlier);
         if (write.Doubt is { } doubt && report.Here == report.Writes)
         {
             doubts.Clear(doubt);
@@ -152,12 +153,12 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Co
     private (Claim[] Claims, int Here) MergeClaims(ClaimCookie cookie, Attendee attendee, TestdbSite site)
     {
         var claims = new Claim[testdb.Sites.Length];
-        var here = 0;
+        var (here, now) = (0, time.GetUtcNow());
         for (var index = 0; index < claims.Length; index++)
         {
             var name = testdb.Sites[index].Name;
             var isHere = name == site.Config.Name;
-            claims[index] = attendee.Merge(cookie.ClaimAt(name), issuesNumber: isHere);
+            claims[index] = attendee.Merge(cookie.ClaimAt(name, now), issuesNumber: isHere, expiredAt: now - WriteMarks.Life);
             if (isHere)
             {
                 here = index;

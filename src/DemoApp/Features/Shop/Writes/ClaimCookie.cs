@@ -5,13 +5,14 @@ using DemoApp.Features.Audience;
 namespace DemoApp.Features.Shop.Writes;
 
 /// <summary>
-/// The attendee's own evidence, which outlives the application and every database. It expires before the marks that it is compared with.
+/// The attendee's own evidence, which outlives the application and every database.
 /// <code>
-/// 0123abcd.2.!5f3a9c01.site-a:7.site-b:9.site-b~1-4~6-9.site-b!3-1767225600000.~SIGNATURE
+/// 0123abcd.2.!5f3a9c01.site-a:7.site-b:9.site-b~1-4~6-9.site-b@1767225660.site-b!3-1767225600000.~SIGNATURE
 /// </code>
 /// That is the start of the cart's cookie, the version of the marks' keys, the <see cref="CookieKey.Scope"/>, and each site's last number.
-/// If a write has failed, the acknowledged ranges follow. After a site's "!" come the number and time of the oldest change of the cart, by
-/// which any replica notices an evicted cart. A release skips the parts that it does not know, and leaves them out when it writes.
+/// If a write has failed, the acknowledged ranges follow. After a site's "@" comes the time of its last write, by which its marks expire.
+/// After its "!" come the number and time of the oldest change of the cart, by which any replica notices an evicted cart. A release skips
+/// the parts that it does not know, and leaves them out when it writes.
 /// </summary>
 internal sealed class ClaimCookie(string[] parts)
 {
@@ -60,6 +61,10 @@ internal sealed class ClaimCookie(string[] parts)
                 text.Append(CultureInfo.InvariantCulture, $".{claim.Site}~");
                 text.AppendJoin('~', claim.Acknowledged.Select(range => $"{range.First}-{range.Last}"));
             }
+            if (!claim.Acknowledged.IsEmpty)
+            {
+                text.Append(CultureInfo.InvariantCulture, $".{claim.Site}@{claim.WrittenAt.ToUnixTimeSeconds()}");
+            }
             if (write.Session.HistoryAt(claim.Site).TrimToOldestChange(claim) is { } change)
             {
                 text.Append(CultureInfo.InvariantCulture, $".{claim.Site}!{change.Number}-{change.At}");
@@ -78,7 +83,7 @@ internal sealed class ClaimCookie(string[] parts)
     public NumberedChange? OldestChangeAt(string site)
     {
         if (After(site + "!")?.Split('-') is [var first, var second] && ParseNumber(first) is { } number
-            && ClaimAt(site).Contains(new(number, number))
+            && NumbersAt(site).Contains(new(number, number))
             && long.TryParse(second, NumberStyles.None, CultureInfo.InvariantCulture, out var at))
         {
             return new(number, at);
@@ -86,7 +91,14 @@ internal sealed class ClaimCookie(string[] parts)
         return null;
     }
 
-    public Claim ClaimAt(string site)
+    /// <param name="now">Stands in for the time of the last write, which the cookie of an earlier release lacks.</param>
+    public Claim ClaimAt(string site, DateTimeOffset now)
+    {
+        var hasTime = uint.TryParse(After(site + "@"), NumberStyles.None, CultureInfo.InvariantCulture, out var seconds);
+        return NumbersAt(site) with { WrittenAt = hasTime ? DateTimeOffset.FromUnixTimeSeconds(seconds) : now };
+    }
+
+    private Claim NumbersAt(string site)
     {
         if (ParseNumber(After(site + ":")) is not { } issued)
         {

@@ -9,6 +9,9 @@ internal static class WriteMarks
     /// <summary>The most that a trim leaves, and what arrives until the next one.</summary>
     public const int MaxStored = Kept + (Claim.Window / 2);
 
+    /// <summary>Marks are looked for until this long after the last one. The margin allows for clocks that differ.</summary>
+    public static readonly TimeSpan Life = ShopKeys.Life - TimeSpan.FromDays(1);
+
     /// <summary>Failed writes may have left marks too, so more are kept than a page looks for.</summary>
     private const int Kept = 2 * Claim.Window;
 
@@ -21,6 +24,12 @@ internal static class WriteMarks
     /// <summary>Returns, for each claim, how many of its latest writes have a mark in the database.</summary>
     public static Task<long[]> CountAsync(IBatch batch, string id, Claim[] claims) =>
         Task.WhenAll(claims.Select(claim => CountAsync(batch, id, claim)));
+
+    /// <summary>
+    /// Returns, for each claim, the lowest number whose mark no trim can have removed. An old copy of a cookie claims writes below it.
+    /// </summary>
+    public static Task<long[]> FindOldestKeptAsync(IBatch batch, string id, Claim[] claims) =>
+        Task.WhenAll(claims.Select(claim => FindOldestKeptAsync(batch, id, claim)));
 
     /// <summary>Removes the oldest marks.</summary>
     public static Task TrimAsync(IBatch batch, string id, Claim[] claims) => Task.WhenAll(
@@ -43,6 +52,16 @@ internal static class WriteMarks
             return batch.SortedSetLengthAsync(key, only.First, only.Last);
         }
         return SumAsync(claim.Latest.Select(range => batch.SortedSetLengthAsync(key, range.First, range.Last)));
+    }
+
+    private static async Task<long> FindOldestKeptAsync(IBatch batch, string id, Claim claim)
+    {
+        if (claim.Latest.IsEmpty)
+        {
+            return 0;
+        }
+        var marks = await batch.SortedSetRangeByRankWithScoresAsync(ShopKeys.Writes(id, claim.Site), -Kept, -Kept);
+        return marks is [var oldest] ? (long)oldest.Score : 0;
     }
 
     private static async Task<long> SumAsync(IEnumerable<Task<long>> counts) => (await Task.WhenAll(counts)).Sum();

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.RegularExpressions;
 using DemoApp.Features.Audience;
+using StackExchange.Redis;
 using Xunit;
 
 namespace DemoApp.Tests.Features.Shop.Writes;
@@ -115,6 +116,56 @@ public sealed class SignedClaimsTests
         Assert.Contains("Your write is here.", page, StringComparison.Ordinal);
         Assert.DoesNotContain("missing", page, StringComparison.Ordinal);
         Assert.Contains("All 4 of your writes are here.", (await first.GetAsync("/")).Body, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(2500, "Your write is here.")]
+    [InlineData(2001, "All 3 of your latest writes are here.")]
+    public async Task Cookie_ReplayedAfterItsMarksWereTrimmed_AddsNoMissingWrite(int lastNumber, string sentence)
+    {
+        await using var redis = await TestdbServer.StartAsync();
+        await using var first = await ShopHost.ServingAsync(redis.Port);
+        await using var restarted = await ShopHost.ServingAsync(redis.Port, LostAtOnce);
+        restarted.Cookies = first.Cookies;
+        for (var change = 0; change < 3; change++)
+        {
+            await first.PostAsync("/sites/site-a/cart", ("product", "mug"));
+        }
+        using var testdb = await redis.ConnectAsync();
+        var marks = Assert.Single(testdb.GetServers()[0].Keys(pattern: "shop:writes:*"));
+        var later = Enumerable.Range(4, lastNumber - 3).Select(number => new SortedSetEntry(number, number));
+        await testdb.GetDatabase().SortedSetAddAsync(marks, [.. later]);
+        await testdb.GetDatabase().SortedSetRemoveRangeByRankAsync(marks, 0, -2001);
+
+        var page = (await restarted.GetAsync("/")).Body;
+        await restarted.GetAsync("/");
+
+        Assert.Equal(new WriteCounts(2, 0, 0, 0), restarted.Audience.Writes);
+        Assert.Contains(sentence, page, StringComparison.Ordinal);
+    }
+
+    /// <param name="isRestarted">Whether only the cookie knows of the earlier writes.</param>
+    [Theory]
+    [InlineData(5, false, 2)]
+    [InlineData(5, true, 2)]
+    [InlineData(7, false, 0)]
+    [InlineData(7, true, 0)]
+    public async Task Marks_ThatAreGone_CountAsMissing_UnlessTheyMayHaveExpired(int days, bool isRestarted, int missing)
+    {
+        await using var redis = await TestdbServer.StartAsync();
+        await using var first = await ShopHost.ServingAsync(redis.Port);
+        await using var second = await ShopHost.ServingAsync(redis.Port);
+        second.Cookies = first.Cookies;
+        await first.PostAsync("/sites/site-a/cart", ("product", "mug"));
+        await first.GetAsync("/");
+        var host = isRestarted ? second : first;
+        host.SkipTime(TimeSpan.FromDays(days));
+        await DeleteMarksAsync(redis);
+
+        await host.GetAsync("/");
+        var writes = (await host.ShopAsync()).GetProperty("writes");
+
+        Assert.Equal((missing, missing), (writes.GetProperty("notHere").GetInt64(), host.Audience.Writes.NotHere));
     }
 
     private static void Edit(ShopHost host, string pattern, string replacement)
