@@ -83,7 +83,6 @@ public sealed class DrillTests
         Assert.Equal(before, await PlayedDrill.ObjectsAsync(lab));
 
         drill = await PlayedDrill.BeginAsync(lab, 8);
-        await AssertProxiesHaveNoControlAsync(lab);
         // kubectl misses what a pod prints before it has attached (kubernetes/kubernetes#27264), so the test reads the log.
         await drill.RunAsync("! broken run probe -i --restart=Never --image=redis -- redis-cli -h testdb -p 11069 ping");
         var probe = await drill.RunAsync("broken logs probe; broken delete pod probe");
@@ -158,20 +157,6 @@ public sealed class DrillTests
         await drill.Lab.BeginAsync(Requests.Reset);
         await drill.UntilAsync(view => !(bool)view["restoring"]! && !(bool)view["needsReset"]!);
         Assert.Equal(before, await PlayedDrill.ObjectsAsync(drill.Lab));
-    }
-
-    private static async Task AssertProxiesHaveNoControlAsync(DemoProgram lab)
-    {
-        (string, string)[] headers = [("Host", "demo.example"), ("X-Forwarded-For", "192.0.2.7"), ("Origin", "https://class.example")];
-        foreach (var (name, value) in headers)
-        {
-            using var request = new HttpRequestMessage(HttpMethod.Post, "/api/v1/drill/give-up")
-            {
-                Headers = { { name, value }, { "Sec-Fetch-Site", "same-origin" } },
-            };
-            using var refused = await lab.Http.SendAsync(request, Ct);
-            Assert.Equal(HttpStatusCode.Forbidden, refused.StatusCode);
-        }
     }
 
     private static async Task<JsonNode> StaysUnsolvedAsync(PlayedDrill drill)

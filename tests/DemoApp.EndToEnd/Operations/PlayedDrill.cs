@@ -74,7 +74,9 @@ internal sealed record PlayedDrill(DemoProgram Lab, string Id, string Broken)
 
     public async Task<JsonNode> PostAsync(string path, object? body = null)
     {
-        using var response = await Lab.Http.PostAsJsonAsync($"/api/v1/{path}", body ?? new { }, Ct);
+        using var request = new HttpRequestMessage(HttpMethod.Post, $"/api/v1/{path}") { Content = JsonContent.Create(body ?? new { }) };
+        request.Headers.Authorization = new("Bearer", DemoProgram.Passcode);
+        using var response = await Lab.Http.SendAsync(request, Ct);
         var text = await response.Content.ReadAsStringAsync(Ct);
         Assert.True(response.IsSuccessStatusCode, text);
         return JsonNode.Parse(text)!;

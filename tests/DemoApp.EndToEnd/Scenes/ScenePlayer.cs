@@ -12,10 +12,6 @@ internal sealed class ScenePlayer(Browsers browsers, DemoProgram program)
     public async Task<ScenePage> OpenAsync(Screen screen, Scene scene, Func<Call, Task<CallResponse>>? ask = null)
     {
         var page = new ScenePage(await browsers.CreatePageAsync(await GetContextAsync(screen.Page.Viewer)), screen.Page.Viewer, scene, ask);
-        if (screen.Page.IsBehindProxy)
-        {
-            await page.Page.SetExtraHTTPHeadersAsync([new("Via", "1.1 classroom")]);
-        }
         await page.LoadAsync(new Uri(program.Address, screen.Page.GetPath(scene)), screen.Page.Windows.Main);
         await page.Page.Locator(screen.Page.LastToLoad).First.WaitForAsync(new() { State = WaitForSelectorState.Attached });
         await page.AdvanceAsync(seconds: 1);

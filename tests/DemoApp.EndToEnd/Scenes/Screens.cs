@@ -24,16 +24,12 @@ internal sealed record PageKind(string Name, string Path, Viewer Viewer, string 
 
     public static PageKind Drill { get; } = new("drill", "/drill", Viewer.Presenter, "#start button", LongPage);
 
-    /// <summary>A visitor at the lab's machine would get the learner's controls.</summary>
-    public static PageKind TeamsDrill { get; } =
-        Drill with { Name = "team", Viewer = Viewer.Visitor, Windows = Windows.Phone, IsBehindProxy = true };
+    public static PageKind TeamsDrill { get; } = Drill with { Name = "team", Viewer = Viewer.Visitor, Windows = Windows.Phone };
 
     public static PageKind Replay { get; } = new("replay", "/replay/{report}", Viewer.Presenter, ".chart-details", LongPage);
 
     /// <summary>Plays wwwroot/recordings/story.json, because the rendering program has had no outage.</summary>
     public static PageKind SampleReplay { get; } = Replay with { Path = "/replay" };
-
-    public bool IsBehindProxy { get; init; }
 
     public string GetPath(Scene scene) => Path.Contains("{report}", StringComparison.Ordinal)
         ? Path.Replace("{report}", scene.GetReportId(), StringComparison.Ordinal)

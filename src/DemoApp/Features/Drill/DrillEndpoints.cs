@@ -2,7 +2,6 @@ using DemoApp.Auth;
 using DemoApp.Features.Drill.Pages;
 using DemoApp.Features.Operations.Api;
 using DemoApp.Features.Operations.Engine;
-using DemoApp.Platform.Edge;
 using DemoApp.Platform.Files;
 using DemoApp.Platform.Html;
 using DemoApp.Platform.Targets;
@@ -35,30 +34,21 @@ internal static class DrillEndpoints
         var api = app.MapGroup("/api/v1/drill").WithTags("Drill");
         api.MapGet("/", (DrillService drills) => drills.Current)
             .WithSummary("Returns the running or last drill, with its debrief once it is over.");
-        api.MapPost("/hints", (DrillService drills, CancellationToken ct) => drills.TakeHintAsync(ct)).RequireLearner()
+
+        var presenter = api.MapGroup("").RequireAuthorization(Presenter.Policy).AddEndpointFilter(OperationEndpoints.RefusedAsync)
+            .ProducesProblem(401).ProducesProblem(403).ProducesProblem(409);
+        presenter.MapPost("/hints", (DrillService drills, CancellationToken ct) => drills.TakeHintAsync(ct))
             .WithSummary("Takes the next hint.");
-        api.MapPost("/give-up", (DrillService drills, CancellationToken ct) => drills.GiveUpAsync(ct)).RequireLearner()
+        presenter.MapPost("/give-up", (DrillService drills, CancellationToken ct) => drills.GiveUpAsync(ct))
             .WithSummary("Ends the drill unsolved, and restores the lab.");
     }
 
     private static HtmlResult ShowPage(HttpContext http, Target target)
     {
-        var mayControl = MayControl(http);
-        var kubectl = mayControl ? KubectlSetup.Create(http, target, Placement.Current)?.ToJson() : null;
-        return new(DrillPage.Create(new(mayControl, kubectl)));
+        var kubectl = http.User.IsPresenter() ? KubectlSetup.Create(http, target, Placement.Current)?.ToJson() : null;
+        return new(DrillPage.Create(new(kubectl)));
     }
-
-    /// <summary>A learner at the lab's machine has its kubeconfig anyway, and needs no sign-in.</summary>
-    private static bool MayControl(HttpContext http) => http.User.IsPresenter() || ClientAddress.IsDirectFromLoopback(http);
-
-    private static RouteHandlerBuilder RequireLearner(this RouteHandlerBuilder endpoint) =>
-        endpoint.RequireSameOrigin().ProducesProblem(StatusCodes.Status409Conflict).AddEndpointFilter(async (context, next) =>
-        {
-            return MayControl(context.HttpContext) ? await OperationEndpoints.RefusedAsync(context, next) : TypedResults.Problem(
-                "Only the presenter, or someone at the lab's machine, can do this. Sign in with the link from the terminal.",
-                statusCode: StatusCodes.Status403Forbidden);
-        });
 }
 
 /// <param name="Kubectl">How to point kubectl at the lab, as JSON; null if the visitor may not see it.</param>
-public sealed record DrillPageModel(bool MayControl, string? Kubectl);
+public sealed record DrillPageModel(string? Kubectl);
