@@ -1,4 +1,3 @@
-using System.Net;
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Tunnels;
 using DemoApp.Platform;
@@ -26,7 +25,7 @@ internal sealed class DatabaseTunnels : LoopService
         foreach (var site in options.Sites.Where(site => site.Settings.UsesPortForward))
         {
             var tunnel = tunnels[site.Name] = new((pod, ct) => PortForward.OpenAsync(apis[site.Name].Calls, pod, ct), clock, logger);
-            site.Access.Redirect($"{tunnel.Endpoint.Address}", tunnel.Endpoint.Port);
+            site.Access.Redirect(tunnel.Endpoint, $"{site.Name}/{site.Settings.ServiceOrDefault}");
             site.Access.SharedPing = SharedPing.Create(site.Access, options, clock);
             site.GetTunnelError = () => clusters.Find(site.Name)?.Error ?? tunnel.Error;
             site.GetPodRefusal = () => tunnel.Refusal;
@@ -35,7 +34,7 @@ internal sealed class DatabaseTunnels : LoopService
         clusters.Changed += OnChanged;
     }
 
-    public IReadOnlyDictionary<string, IPEndPoint> Endpoints => tunnels.ToDictionary(pair => pair.Key, pair => pair.Value.Endpoint);
+    public IReadOnlyDictionary<string, string> SocketPaths => tunnels.ToDictionary(pair => pair.Key, pair => $"{pair.Value.Endpoint}");
 
     public override void Dispose()
     {

@@ -46,7 +46,7 @@ internal sealed record StartBanner(string Address, Target Target)
     public LabAddresses? Lab { get; init; }
 
     /// <summary>The local end of each cluster's port-forward.</summary>
-    public IReadOnlyDictionary<string, IPEndPoint>? Tunnels { get; init; }
+    public IReadOnlyDictionary<string, string>? Tunnels { get; init; }
 
     public bool IsWindows { get; init; } = OperatingSystem.IsWindows();
 
@@ -130,7 +130,7 @@ internal sealed record StartBanner(string Address, Target Target)
             Phones = HostNetwork.GetRoomAddresses(
                 services.GetRequiredService<IServer>(), services.GetRequiredService<StageOptions>(), start.Room),
             Lab = services.GetService<LabAddresses>(),
-            Tunnels = services.GetRequiredService<DatabaseTunnels>().Endpoints,
+            Tunnels = services.GetRequiredService<DatabaseTunnels>().SocketPaths,
             SettingsFiles = [.. SettingsFile.GetPaths(app.Configuration)],
             MissingSettingsFile = File.Exists(start.Folders.Settings) ? null : start.Folders.Settings,
             Notes =
@@ -233,9 +233,9 @@ internal sealed record StartBanner(string Address, Target Target)
     {
         var name = cluster.Name ?? "";
         yield return Row(name, $"{Address}/sites/{name}");
-        if (Tunnels?.GetValueOrDefault(name) is { } tunnel)
+        if (Tunnels?.GetValueOrDefault(name) is { } socket)
         {
-            yield return Row("", $"redis-cli -p {tunnel.Port}   (port-forward to {cluster.ServiceOrDefault})");
+            yield return Row("", $"{ShellCommand.Of("redis-cli", "-s", socket)}   (port-forward to {cluster.ServiceOrDefault})");
         }
         else if (GetRedisCliCommand(SiteSettings.AddressOf(cluster)) is { } redisCli)
         {

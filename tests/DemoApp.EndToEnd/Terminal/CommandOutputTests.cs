@@ -81,7 +81,7 @@ public sealed partial class CommandOutputTests(SharedLab shared) : IClassFixture
     [GeneratedRegex(@"(?<=token=)\w+")]
     private static partial Regex Token();
 
-    [GeneratedRegex(@"[^\s=]*demoapp-e2e-\w+|/.*(?=/appsettings\.json)")]
+    [GeneratedRegex(@"[^\s=]*demoapp-e2e-\w+|/.*(?=/appsettings\.json|/redis\.sock)")]
     private static partial Regex Folder();
 
     [GeneratedRegex(@"(?<=The shop in )demo-cluster\w")]

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using System.Net;
 using System.Net.Sockets;
 using System.Net.WebSockets;
 using DemoApp.Platform.Background;
@@ -8,16 +7,15 @@ using DemoApp.Platform.Background;
 namespace DemoApp.Kubernetes.Tunnels;
 
 /// <summary>
-/// A loopback port that stands for a Service. Unlike <c>kubectl port-forward</c>, it chooses a ready pod for each connection, so it
+/// A local socket that stands for a Service. Unlike <c>kubectl port-forward</c>, it chooses a ready pod for each connection, so it
 /// outlives the pods, and after a failure or a delay it takes the next one. Without a ready pod it resets each connection.
-/// The port stays open, so that no other program can take it.
 /// </summary>
 internal sealed class ServiceTunnel : IDisposable
 {
     /// <summary>This is below the default of Testdb:ProbeLimit, so a probe that times out can name the delay.</summary>
     private static readonly TimeSpan SlowAfter = TimeSpan.FromSeconds(2);
 
-    private readonly TcpListener listener = new(IPAddress.Loopback, 0);
+    private readonly PrivateSocket listener = new();
     private readonly ConcurrentDictionary<Socket, PodPort> connections = [];
     private readonly TaskCompletionSource firstPods = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Func<PodPort, CancellationToken, Task<WebSocket>> open;
@@ -36,11 +34,9 @@ internal sealed class ServiceTunnel : IDisposable
         this.open = open;
         this.time = time;
         boundary = new(logger);
-        listener.Start();
-        Endpoint = (IPEndPoint)listener.LocalEndpoint;
     }
 
-    public IPEndPoint Endpoint { get; }
+    public UnixDomainSocketEndPoint Endpoint => listener.Endpoint;
 
     /// <summary>Why the last port-forward did not open. It is null if it opened, or if its pod is gone.</summary>
     public string? Error => lastFailure is { } failure && pods.Contains(failure.Pod) ? failure.Reason : null;
@@ -87,7 +83,7 @@ internal sealed class ServiceTunnel : IDisposable
         {
             try
             {
-                var client = await listener.AcceptSocketAsync(ct);
+                var client = await listener.AcceptAsync(ct);
                 _ = boundary.RunAsync("a port-forward", () => ForwardAsync(client, ct), ct);
             }
             catch (SocketException)
@@ -130,7 +126,6 @@ internal sealed class ServiceTunnel : IDisposable
         var openedBefore = Volatile.Read(ref openedCount);
         try
         {
-            client.NoDelay = true;
             await using var stream = new NetworkStream(client);
             connections[client] = pod;
             using var socket = await OpenAsync();

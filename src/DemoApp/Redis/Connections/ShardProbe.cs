@@ -67,7 +67,7 @@ internal static class ShardProbe
     public static async Task<bool?> RedirectsAsync(ConfigurationOptions settings, TimeSpan limit, CancellationToken cancellationToken)
     {
         using var timeout = new LinkedTimeout(limit, TimeProvider.System, cancellationToken);
-        using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        using var socket = RawSockets.Create(settings.EndPoints[0]);
         try
         {
             await socket.ConnectAsync(settings.EndPoints[0], timeout.Token);

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Sockets;
 using DemoApp.Redis.Probing;
 using StackExchange.Redis;
 
@@ -32,6 +33,10 @@ internal sealed class TestdbAccess(string address, AccessFiles files, string? re
     /// <summary>Sends later connections to another host. The credentials and the name for TLS stay those of the address.</summary>
     /// <param name="port">Null keeps the port.</param>
     public void Redirect(string host, int? port) => redirect = new(host, port);
+
+    /// <summary>Sends later connections to a local socket, in the same way.</summary>
+    /// <param name="label">Visitors see it in place of the socket's path, which may contain the user's name.</param>
+    public void Redirect(UnixDomainSocketEndPoint socket, string label) => redirect = new(label, Port: null, socket);
 
     /// <summary>Returns whether both are known to reach one server.</summary>
     public bool IsSameServer(TestdbAccess other)
@@ -116,7 +121,11 @@ internal sealed class TestdbAccess(string address, AccessFiles files, string? re
         var original = settings.EndPoints[0] as DnsEndPoint;
         var port = destination.Port ?? original?.Port ?? 0;
         settings.SslHost ??= original?.Host;
-        if (IPAddress.TryParse(destination.Host, out var ip))
+        if (destination.Socket is { } socket)
+        {
+            settings.EndPoints[0] = socket;
+        }
+        else if (IPAddress.TryParse(destination.Host, out var ip))
         {
             settings.EndPoints[0] = new IPEndPoint(ip, port);
         }
@@ -132,7 +141,7 @@ internal sealed class TestdbAccess(string address, AccessFiles files, string? re
             Texts == texts && Info == info && Redirect == destination;
     }
 
-    private sealed record Destination(string Host, int? Port)
+    private sealed record Destination(string Host, int? Port, UnixDomainSocketEndPoint? Socket = null)
     {
         public override string ToString() => Port is null ? Host : $"{Host}:{Port}";
     }

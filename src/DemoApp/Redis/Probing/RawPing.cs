@@ -3,7 +3,6 @@ using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Text;
 using DemoApp.Platform;
-using DemoApp.Platform.Loopback;
 using DemoApp.Redis.Connections;
 
 namespace DemoApp.Redis.Probing;
@@ -34,7 +33,6 @@ internal static class RawPing
         string[] command, TestdbAccess access, EndPoint? endpoint, TimeSpan limit, TimeProvider time, CancellationToken cancellationToken)
     {
         using var timeout = new LinkedTimeout(limit, time, cancellationToken);
-        using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         var isPod = endpoint is not null;
         var isConnected = false;
         TlsProbe? tls = null;
@@ -43,7 +41,7 @@ internal static class RawPing
             var settings = access.Read();
             endpoint ??= settings.EndPoints[0];
             tls = settings.Ssl ? new(settings, endpoint) : null;
-            socket.DisableSynRetriesOnLoopback(endpoint);
+            using var socket = RawSockets.Create(endpoint);
             await socket.ConnectAsync(endpoint, timeout.Token);
             isConnected = true;
 

@@ -31,7 +31,7 @@ internal sealed class TlsSuspicion(TestdbOptions options, TimeProvider time)
     private async Task<bool> SpeaksAsync(EndPoint endpoint)
     {
         using var limit = new CancellationTokenSource(options.Deadline, time);
-        using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        using var socket = RawSockets.Create(endpoint);
         var shownCertificate = false;
         try
         {

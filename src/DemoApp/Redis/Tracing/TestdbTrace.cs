@@ -29,7 +29,7 @@ internal static class TestdbTrace
         var colon = route.Endpoint.LastIndexOf(':');
         span.DisplayName = $"{Pipeline} {route.Endpoint}";
         return span.SetTag("db.system.name", "redis").SetTag("db.operation.name", Pipeline)
-            .SetTag("server.address", route.Endpoint[..Math.Max(colon, 0)])
+            .SetTag("server.address", colon < 0 ? route.Endpoint : route.Endpoint[..colon])
             .SetTag("server.port", int.TryParse(route.Endpoint[(colon + 1)..], CultureInfo.InvariantCulture, out var port) ? port : null)
             .SetTag("demoapp.endpoint", route.Endpoint).SetTag("demoapp.cluster", route.Cluster)
             .SetTag("demoapp.attempt", AttemptCounts.Label(attempt.Kind));

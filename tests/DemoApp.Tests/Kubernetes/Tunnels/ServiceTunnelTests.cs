@@ -5,6 +5,7 @@ using System.Net.WebSockets;
 using System.Text;
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Tunnels;
+using DemoApp.Redis.Connections;
 using Xunit;
 
 namespace DemoApp.Tests.Kubernetes.Tunnels;
@@ -40,8 +41,7 @@ public sealed class ServiceTunnelTests
             clock);
         tunnel.SetPods([], terminating: [new("rec-0", 11069)]);
         _ = tunnel.RunAsync(ct);
-        using var client = new TcpClient();
-        await client.ConnectAsync(tunnel.Endpoint, ct);
+        await using var client = await OpenAsync(tunnel, ct);
 
         var (sent, received) = (new byte[50_000], new byte[50_000]);
         new Random(1).NextBytes(sent);
@@ -51,7 +51,7 @@ public sealed class ServiceTunnelTests
         {
             await pod.SendAsync(message, WebSocketMessageType.Binary, endOfMessage: true, ct);
         }
-        await client.GetStream().ReadExactlyAsync(received, ct);
+        await client.ReadExactlyAsync(received, ct);
         if (podLeaves)
         {
             tunnel.SetPods([new("rec-1", 11069)]);
@@ -62,7 +62,6 @@ public sealed class ServiceTunnelTests
         }
 
         Assert.Equal(sent, received);
-        Assert.Equal(IPAddress.Loopback, tunnel.Endpoint.Address);
         await Assert.ThrowsAsync<WebSocketException>(() => pod.ReceiveAsync(received, ct));
     }
 
@@ -154,12 +153,34 @@ public sealed class ServiceTunnelTests
         Assert.Null(tunnel.Error);
     }
 
+    [Fact]
+    public void Socket_IsClosedToOtherAccounts_AndIsRemovedWithItsTunnel()
+    {
+        var tunnel = new ServiceTunnel((_, _) => throw new ApiAnswerException("no"), clock);
+        var folder = Path.GetDirectoryName($"{tunnel.Endpoint}")!;
+
+        // On Windows, the temporary folder is inside the user's profile.
+        if (!OperatingSystem.IsWindows())
+        {
+            Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute, File.GetUnixFileMode(folder));
+        }
+        tunnel.Dispose();
+
+        Assert.False(Directory.Exists(folder));
+    }
+
+    private static async Task<NetworkStream> OpenAsync(ServiceTunnel tunnel, CancellationToken ct)
+    {
+        var socket = RawSockets.Create(tunnel.Endpoint);
+        await socket.ConnectAsync(tunnel.Endpoint, ct);
+        return new(socket, ownsSocket: true);
+    }
+
     /// <returns>What the tunnel says once it has closed the connection.</returns>
     private static async Task<(string? Error, string? Refusal)> ConnectAsync(ServiceTunnel tunnel, CancellationToken ct)
     {
-        using var client = new TcpClient();
-        await client.ConnectAsync(tunnel.Endpoint, ct);
-        await client.GetStream().CopyToAsync(Stream.Null, ct).ConfigureAwait(
+        await using var client = await OpenAsync(tunnel, ct);
+        await client.CopyToAsync(Stream.Null, ct).ConfigureAwait(
             ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
         return (tunnel.Error, tunnel.Refusal);
     }
