@@ -2,9 +2,11 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
+using DemoApp.Features.Reports.Storage;
 using DemoApp.Kubernetes;
 using DemoApp.Platform.Targets;
 using DemoApp.Tests.Auth.Access;
+using DemoApp.Tests.Features.Reports.Documents;
 using DemoApp.Tests.Running;
 using k8s;
 using k8s.Models;
@@ -76,6 +78,31 @@ public sealed class VisitorPrivacyTests
         static bool HasOperatorPod(string text) => text.Contains("redis-enterprise-operator-", StringComparison.Ordinal);
 
         static bool HasOtherPod(string text) => text.Contains(OtherPod, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [CiTier]
+    [InlineData(false, HttpStatusCode.Forbidden)]
+    [InlineData(true, HttpStatusCode.OK)]
+    public async Task Report_OfRealClusters_IsOnlyForPresenters_IfAnEarlierReleaseRecordedIt(bool isRedacted, HttpStatusCode status)
+    {
+        await using var program = new RunningApplication();
+        await program.InitializeAsync();
+        var report = RecordedRunTests.Read("runs/report-outage.json.gz") with { Mode = "real", Redacted = isRedacted };
+        await program.Services.GetRequiredService<ReportStore>().SaveAsync(report, Ct);
+        using HttpClient visitor = program.Client(), presenter = program.Client(presenter: true);
+        string[] byId = [$"/api/v1/reports/{report.Id}", $"/api/v1/reports/{report.Id}/download?format=xlsx", $"/report/{report.Id}"];
+
+        foreach (var path in byId)
+        {
+            using HttpResponseMessage visited = await visitor.GetAsync(path, Ct), presented = await presenter.GetAsync(path, Ct);
+            Assert.Equal((path, status, HttpStatusCode.OK), (path, visited.StatusCode, presented.StatusCode));
+        }
+        foreach (var path in (string[])["/api/v1/report", "/api/v1/reports", "/report", "/replay"])
+        {
+            Assert.Equal((path, isRedacted), (path, (await ReadAsync(visitor, path)).Contains(report.Id, StringComparison.Ordinal)));
+            Assert.Contains(report.Id, await ReadAsync(presenter, path), StringComparison.Ordinal);
+        }
     }
 
     private static async Task CreateOtherPodAsync(RunningApplication lab)

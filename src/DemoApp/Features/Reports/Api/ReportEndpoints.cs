@@ -26,13 +26,14 @@ internal static class ReportEndpoints
         api.MapGet("/reports/{id}",
             (HttpContext http, ReportShelf shelf, RunBook runs, string id, string? format) => AnswerAsync(http, shelf, runs, id, format))
             .WithSummary("Returns one run.")
-            .Produces<Report>().ProducesProblem(400).ProducesProblem(404).ProducesProblem(406).CanWaitFor("the run");
+            .Produces<Report>().ProducesProblem(400).ProducesProblem(403).ProducesProblem(404).ProducesProblem(406).CanWaitFor("the run");
         // A generated method has one return type, so the other formats also have a call of their own.
         api.MapGet("/reports/{id}/download",
             (HttpContext http, ReportShelf shelf, RunBook runs, string id, string format) =>
                 AnswerAsync(http, shelf, runs, id, format, isDownload: true))
             .WithSummary($"Returns one run as a file. The format is one of {ReportFormat.Names}.")
-            .Produces<Stream>(200, "application/octet-stream").ProducesProblem(400).ProducesProblem(404).CanWaitFor("the run");
+            .Produces<Stream>(200, "application/octet-stream").ProducesProblem(400).ProducesProblem(403).ProducesProblem(404)
+            .CanWaitFor("the run");
         api.MapGet("/reports", async (HttpContext http, ReportShelf shelf) =>
         {
             http.Response.Headers.CacheControl = "no-store";

@@ -17,9 +17,9 @@ internal enum RunKind
     NoOutage,
 }
 
-internal readonly record struct ClassifiedRun(string Id, RunKind Kind)
+internal readonly record struct ClassifiedRun(string Id, RunKind Kind, bool IsPrivate = false)
 {
-    public static ClassifiedRun From(Report report) => new(report.Id, Classify(report));
+    public static ClassifiedRun From(Report report) => new(report.Id, Classify(report), report.IsPrivate);
 
     private static RunKind Classify(Report report)
     {

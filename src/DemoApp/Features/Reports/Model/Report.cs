@@ -80,6 +80,13 @@ internal sealed record Report(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Restarts { get; init; }
 
+    /// <summary>Says that a report of real clusters names no context and no other workload's pod. Earlier releases left them in.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Redacted { get; init; }
+
+    /// <summary>Whether only presenters may read it. A run without a start does not say whether it had Kubernetes.</summary>
+    internal bool IsPrivate => Mode == "real" && !Redacted && (Start.IsEmpty || Start.Any(cluster => cluster.Facts!.HasKubernetes));
+
     /// <summary>Only a stopped run has them, so that it can continue. They are stored, and the API leaves them out.</summary>
     [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal RunCounts? Counts { get; init; }
@@ -105,7 +112,10 @@ internal sealed record Report(
     public ReportSummary Summarize()
     {
         var label = LessonScript.Find(Lesson) is { } lesson ? $"{CauseLabel}, in the lesson “{lesson.Title}”" : CauseLabel;
-        return new(Id, Mode, Status, BeganAt, EndedAt, Ended, Cause, By, [.. Start.Select(cluster => cluster.Name)], label, EndReason);
+        return new(Id, Mode, Status, BeganAt, EndedAt, Ended, Cause, By, [.. Start.Select(cluster => cluster.Name)], label, EndReason)
+        {
+            IsPrivate = IsPrivate,
+        };
     }
 
     /// <summary>The site whose outage it is: the first that broke.</summary>
@@ -143,7 +153,11 @@ internal sealed record ReplicasReport(int Total, int Incomplete);
 /// <param name="CauseLabel">The cause as pages show it.</param>
 internal sealed record ReportSummary(
     string Id, string Mode, string Status, DateTimeOffset BeganAt, DateTimeOffset? EndedAt, string? Ended, string Cause, string? By,
-    ImmutableArray<string> Clusters, string CauseLabel, EndReason? EndReason);
+    ImmutableArray<string> Clusters, string CauseLabel, EndReason? EndReason)
+{
+    /// <inheritdoc cref="Report.IsPrivate"/>
+    internal bool IsPrivate { get; init; }
+}
 
 /// <param name="Site">The cluster's name.</param>
 /// <param name="Seconds">Durations as attendees' requests measured them. The page's figures are in the report's headline.</param>

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using System.Security.Claims;
+using DemoApp.Auth;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Findings;
@@ -16,11 +17,12 @@ namespace DemoApp.Features.Reports.Storage;
 /// served, and a call that has nothing else to return throws <see cref="OperationRefusedException"/> with status 503.
 /// </summary>
 internal sealed partial class ReportShelf(
-    RunBook runs, ReportWriter writer, ReportStore store, HiddenStory story, ILogger<ReportShelf> logger, bool isHiding = false)
+    RunBook runs, ReportWriter writer, ReportStore store, HiddenStory story, ILogger<ReportShelf> logger, bool isHiding = false,
+    bool isForVisitor = false)
 {
     /// <summary>Returns the reports as this caller may see them. A hidden cause appears in its report once the outage is over.</summary>
     public ReportShelf For(ClaimsPrincipal? caller) =>
-        story.IsHiddenFrom(caller) ? new(runs, writer, store, story, logger, isHiding: true) : this;
+        caller?.IsPresenter() == true ? this : new(runs, writer, store, story, logger, story.IsHiddenFrom(caller), isForVisitor: true);
 
     /// <summary>Returns the report of the current run, or else of the last one. Null if there has been no run.</summary>
     public async Task<Report?> CurrentAsync(CancellationToken cancellationToken)
@@ -29,7 +31,7 @@ internal sealed partial class ReportShelf(
         {
             return Shown(writer.BuildCurrent(page));
         }
-        if (writer.Recent.FirstOrDefault() is { } recent)
+        if (Recent.FirstOrDefault() is { } recent)
         {
             return Shown(recent);
         }
@@ -52,10 +54,11 @@ internal sealed partial class ReportShelf(
     /// <summary>Lists the same without failing, for a caller that has something else to show.</summary>
     public async Task<ReportList> ListAvailableAsync(CancellationToken cancellationToken)
     {
-        var recent = writer.Recent.Select(report => report.Summarize());
+        var recent = Recent.Select(report => report.Summarize());
         try
         {
             var stored = await ReadAsync(store.ListCachedAsync(cancellationToken));
+            stored = stored.RemoveAll(report => !MaySee(report.IsPrivate));
             if (runs.Current is { } page)
             {
                 // The current run is stored only so that it can be resumed after a restart.
@@ -70,17 +73,21 @@ internal sealed partial class ReportShelf(
     }
 
     /// <exception cref="NewerFormatException">A later release wrote it.</exception>
+    /// <exception cref="OperationRefusedException">403: only presenters may read it.</exception>
     public async Task<Report?> FindAsync(string id, CancellationToken cancellationToken)
     {
         if (VisibleRun is { } page && page.Run.Id == id)
         {
             return Shown(writer.BuildCurrent(page));
         }
-        if (writer.Recent.FirstOrDefault(report => report.Id == id) is { } known)
+
+        var found = writer.Recent.FirstOrDefault(report => report.Id == id) ?? await ReadAsync(store.FindCachedAsync(id, cancellationToken));
+        if (found is not null && !MaySee(found.IsPrivate))
         {
-            return Shown(known);
+            const string Detail = "An earlier version recorded this report, so it may name contexts and other workloads. Sign in to read it.";
+            throw new OperationRefusedException(new(StatusCodes.Status403Forbidden, "Report only for presenters", Detail));
         }
-        return Shown(await ReadAsync(store.FindCachedAsync(id, cancellationToken)));
+        return Shown(found);
     }
 
     /// <summary>Lists the run that goes on, and then those that have ended, without reading a stored report again.</summary>
@@ -94,14 +101,14 @@ internal sealed partial class ReportShelf(
 
         // The current run is stored too, but only so that it can be resumed after a restart.
         HashSet<string?> listed = [runs.Current?.Run.Id];
-        foreach (var recent in writer.Recent)
+        foreach (var recent in Recent)
         {
             listed.Add(recent.Id);
             yield return ClassifiedRun.From(recent);
         }
 
         var stored = await ReadAsync(store.ClassifyCachedAsync(cancellationToken));
-        foreach (var run in stored.Where(run => !listed.Contains(run.Id)))
+        foreach (var run in stored.Where(run => !listed.Contains(run.Id) && MaySee(run.IsPrivate)))
         {
             yield return run;
         }
@@ -146,6 +153,11 @@ internal sealed partial class ReportShelf(
             return isHiding && page is { Run.Hurt: false } ? null : page;
         }
     }
+
+    /// <summary>A replica of an earlier release may have written one of them.</summary>
+    private IEnumerable<Report> Recent => writer.Recent.Where(report => MaySee(report.IsPrivate));
+
+    private bool MaySee(bool isPrivate) => !isPrivate || !isForVisitor;
 
     private ReportSummary Shown(ReportSummary report) => HidesCause(report.Status, report.EndReason) ? HiddenReport.Of(report) : report;
 

@@ -120,10 +120,13 @@ internal sealed class RunResumer(
     private InterruptedRun? RestoreRun(Report report, Dictionary<string, ClusterDiagnosis> clusters)
     {
         var stored = report.Seconds;
-        var isRecent = Time.GetUtcNow() - report.EndedAt < MaxPause;
+        var pause = Time.GetUtcNow() - report.EndedAt;
+        // If the clock was set back meanwhile, the new seconds would overwrite the stored ones.
+        var isRecent = pause < MaxPause && pause >= -TimeSpan.FromSeconds(SecondLog.MaxDrift);
         var hasEverySecond = stored.Step == 1;
         var hasSameSiteOrder = stored.Sites.Select(site => site.Site).SequenceEqual(tallies.All.Select(tally => tally.Site));
-        if (!isRecent || !hasEverySecond || !hasSameSiteOrder)
+        // Everybody may read a run that goes on.
+        if (!isRecent || !hasEverySecond || !hasSameSiteOrder || report.IsPrivate)
         {
             return null;
         }

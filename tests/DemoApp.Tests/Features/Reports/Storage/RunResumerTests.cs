@@ -6,6 +6,7 @@ using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Reports.Seconds;
 using DemoApp.Features.Reports.Storage;
 using DemoApp.Kubernetes;
+using DemoApp.Platform.Targets;
 using DemoApp.Tests.Features.Operations.FailureMatrix;
 using DemoApp.Tests.Features.Reports.Documents;
 using DemoApp.Tests.Running;
@@ -71,6 +72,8 @@ public sealed class RunResumerTests(RunningApplication program) : IClassFixture<
     [Theory]
     [InlineData("nothing", true)]
     [InlineData("pause", false)]
+    [InlineData("clock", false)]
+    [InlineData("release", false)]
     [InlineData("step", false)]
     [InlineData("order", false)]
     public async Task Outage_ThatWasInterrupted_ContinuesItsRun_OrElseBeginsAnew(string obstacle, bool continues)
@@ -81,6 +84,8 @@ public sealed class RunResumerTests(RunningApplication program) : IClassFixture<
         var sites = obstacle == "order" ? [.. seconds.Sites.Reverse()] : seconds.Sites;
         var report = recorded with
         {
+            Mode = "real",
+            Redacted = obstacle != "release",
             Status = "stopped",
             EndedAt = stoppedAt,
             Events = [.. recorded.Events.Where(change => change.At < stoppedAt)],
@@ -89,14 +94,16 @@ public sealed class RunResumerTests(RunningApplication program) : IClassFixture<
         var folder = Path.Combine(Path.GetDirectoryName(program.Kubeconfig)!, $"interrupted-{obstacle}");
         var store = new ReportStore(new ReportFiles(folder), 1, TimeProvider.System, NullLogger<ReportStore>.Instance);
         await store.SaveAsync(report, Ct);
-        var (diagnosis, clock) = (Create<DiagnosisService>(), new TestClock(stoppedAt.AddMinutes(obstacle == "pause" ? 10 : 9)));
+        var minutes = obstacle switch { "pause" => 10, "clock" => -0.1, _ => 9 };
+        var (diagnosis, clock) = (Create<DiagnosisService>(), new TestClock(stoppedAt.AddMinutes(minutes)));
+        var target = program.Services.GetRequiredService<Target>() with { Kind = TargetKind.Clusters };
         var unread = diagnosis.Stored;
-        using var resumer = Create<RunResumer>(store, Create<RunBook>(), new SecondLog(), diagnosis, clock);
+        using var resumer = Create<RunResumer>(store, Create<RunBook>(), new SecondLog(), diagnosis, clock, target);
 
         await resumer.StartAsync(Ct);
         var stored = await Until.SeenAsync("the stored diagnoses", () => diagnosis.Stored, seen => seen != unread);
 
-        Assert.Equal(continues, stored[Scenario.A].OpenIncident!.BeganAt < clock.GetUtcNow());
+        Assert.Equal(continues, stored[Scenario.A].OpenIncident!.BeganAt != clock.GetUtcNow());
     }
 
     private Report RecordOutage(int? recAge)
