@@ -16,7 +16,7 @@ internal static class TeamSheet
         There is no Gateway, so each participant needs an account in the hosting cluster that may get the Deployment demoapp, get and
         list pods, and get and create pods/portforward in the team's namespace. The Role demoapp-port-forward allows just that:
 
-            kubectl -n team-1 create rolebinding USER --role demoapp-port-forward --user USER
+            kubectl -n demoapp-team-1 create rolebinding USER --role demoapp-port-forward --user USER
         """;
 
     public static string Compose(TeamGateway? gateway, IEnumerable<Team> teams)
@@ -30,7 +30,7 @@ internal static class TeamSheet
         var access = gateway is not null ? $"    Address   https://{gateway.GetHost(team)}/admin" : $"""
             Run this with your account in the hosting cluster, and leave that terminal open:
 
-                kubectl -n {team.Name} port-forward deployment/demoapp {Ports}
+                kubectl -n {team.Namespace} port-forward deployment/demoapp {Ports}
 
                 Address   http://localhost:8080/admin
             """;

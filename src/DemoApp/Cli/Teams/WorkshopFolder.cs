@@ -60,7 +60,12 @@ internal sealed class WorkshopFolder(string path)
         foreach (var team in teams)
         {
             WriteText(Path.Combine(path, team.Name, Kustomization), ComposeOverlay(plan, team));
-            WriteText(Path.Combine(path, team.Name, "namespace.yaml"), $"apiVersion: v1\nkind: Namespace\nmetadata:\n  name: {team.Name}");
+            WriteText(Path.Combine(path, team.Name, "namespace.yaml"), $"""
+                apiVersion: v1
+                kind: Namespace
+                metadata:
+                  name: {team.Namespace}
+                """);
         }
         WriteText(Sheet, TeamSheet.Compose(plan.Gateway, teams), isSecret: true);
     }
@@ -80,7 +85,7 @@ internal sealed class WorkshopFolder(string path)
             {{Header}}
             apiVersion: kustomize.config.k8s.io/v1beta1
             kind: Kustomization
-            namespace: {{team.Name}}
+            namespace: {{team.Namespace}}
             resources:
             - namespace.yaml
             - ../manifests/overlays/lab

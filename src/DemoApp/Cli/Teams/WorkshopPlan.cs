@@ -10,5 +10,9 @@ internal sealed record TeamGateway(string Namespace, string Name, string Domain)
     public string GetHost(Team team) => $"{team.Name}.{Domain}";
 }
 
-/// <param name="Name">It also names the team's namespace and folder.</param>
-internal sealed record Team(string Name, string Passcode);
+/// <param name="Name">It also names the team's folder.</param>
+internal sealed record Team(string Name, string Passcode)
+{
+    /// <summary>A cluster may well have a namespace team-1 already, which the workshop would restrict and later delete.</summary>
+    public string Namespace => $"demoapp-{Name}";
+}

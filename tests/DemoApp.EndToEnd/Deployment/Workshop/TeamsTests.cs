@@ -23,22 +23,24 @@ public sealed class TeamsTests : IDisposable
         var definitions = Path.Combine(Repository.Root, "tests", "DemoApp.EndToEnd", "Deployment", "Manifests", "definitions.yaml");
         await RunAsync($"kubectl apply -f '{definitions}'\nkubectl wait --for=condition=Established -f '{definitions}'");
 
+        await RunAsync("kubectl create namespace team-1");
+
         await RunAsync(install.Replace("--teams 10", "--teams 3", StringComparison.Ordinal));
 
         var sheet = await File.ReadAllTextAsync(
             Path.Combine(clusters.Folder, "workshop", "sheet.md"), TestContext.Current.CancellationToken);
         await Assert.AllAsync(Teams, team => AssertTeamAsync(team, sheet));
         Assert.Equal("yes\nyes\nno\nno\n", await RunAsync("""
-            kubectl -n team-1 create rolebinding anna --role demoapp-port-forward --user anna >/dev/null
-            kubectl --as anna -n team-1 auth can-i get deployment/demoapp
-            kubectl --as anna -n team-1 auth can-i create pods --subresource portforward
-            kubectl --as anna -n team-1 auth can-i get secrets || true
-            kubectl --as anna -n team-2 auth can-i create pods --subresource portforward || true
+            kubectl -n demoapp-team-1 create rolebinding anna --role demoapp-port-forward --user anna >/dev/null
+            kubectl --as anna -n demoapp-team-1 auth can-i get deployment/demoapp
+            kubectl --as anna -n demoapp-team-1 auth can-i create pods --subresource portforward
+            kubectl --as anna -n demoapp-team-1 auth can-i get secrets || true
+            kubectl --as anna -n demoapp-team-2 auth can-i create pods --subresource portforward || true
             """));
 
         await RunAsync(remove);
 
-        Assert.DoesNotContain("team-", await RunAsync("kubectl get namespaces -o name"), StringComparison.Ordinal);
+        Assert.Equal("namespace/team-1\n", await RunAsync("kubectl get namespaces -o name | grep team-"));
     }
 
     public void Dispose() => clusters.Dispose();
@@ -50,7 +52,8 @@ public sealed class TeamsTests : IDisposable
         var container = pods["items"]![0]!["spec"]!["containers"]![0]!;
         var stage = container["env"]!.AsArray().Single(variable => $"{variable!["name"]}" == "Stage__Address")!;
         var route = (await GetAsync(team, "httproute/demoapp"))["spec"]!;
-        var passcode = await RunAsync($"kubectl -n {team} get secret demoapp-presenter -o jsonpath={{.data.passcode}} | base64 -d");
+        var passcode = await RunAsync(
+            $"kubectl -n demoapp-{team} get secret demoapp-presenter -o jsonpath={{.data.passcode}} | base64 -d");
 
         Assert.Equal("registry.example/demoapp:v1", $"{container["image"]}");
         Assert.Equal($"https://{team}.lab.example/", $"{stage["value"]}");
@@ -60,7 +63,7 @@ public sealed class TeamsTests : IDisposable
     }
 
     private async Task<JsonNode> GetAsync(string team, string name) =>
-        JsonNode.Parse(await RunAsync($"kubectl -n {team} get {name} -o json"))!;
+        JsonNode.Parse(await RunAsync($"kubectl -n demoapp-{team} get {name} -o json"))!;
 
     private async Task<string> RunAsync(string script)
     {
