@@ -29,6 +29,7 @@ test("the headline names a workaround, damage, and a lab that was left as it is"
 
 test("the debrief claims no more than was checked", () => {
   assert.deepEqual(outcomeOf(debrief), ["No damage was seen.", "All 30 acknowledged test writes were kept."]);
+  assert.equal(outcomeOf({ ...debrief, sampledKeys: 1000 })[1], "The database had too many keys to check all, so DemoApp checked 1000.");
   assert.deepEqual(outcomeOf({ ...debrief, damage: ["Deleted."] }), ["Deleted.", "A drill with damage sets no best time."]);
   assert.deepEqual(outcomeOf({ ...debrief, damage: null, lostWrites: 7, remaining: ["Still down."] }), [
     "Still down.", "DemoApp did not see your changes, so it cannot tell whether they did damage.",

@@ -49,6 +49,19 @@ public sealed class DrillTests
     }
 
     [Fact]
+    public async Task Debrief_OfADatabaseWithTooManyKeys_SaysHowManyWereChecked()
+    {
+        await using var lab = await DemoProgram.StartAsync("0.02");
+        var pairs = Enumerable.Range(0, 1100).SelectMany(number => new[] { $"{{mine}}{number}", "1" });
+        (await Tool.RunAsync("redis-cli", ["-p", $"{lab.TestdbPorts[0]}", "MSET", .. pairs])).Succeeded();
+        var drill = await PlayedDrill.BeginAsync(lab, 6);
+
+        await drill.PostAsync("drill/give-up");
+
+        Assert.InRange((int)(await drill.EndedAsync())["debrief"]!["sampledKeys"]!, 800, 1000);
+    }
+
+    [Fact]
     public async Task Drill_SurvivesARestart_AndIsRestoredOnlyOnRequest()
     {
         await using var first = await DemoProgram.Launch("0.02").WhenHealthyAsync();

@@ -43,10 +43,11 @@ function noteOf({ restoring, error, needsReset }) {
 }
 
 /** @param {Debrief} debrief @returns {string[]} the damage, what remains, and what became of the data */
-export function outcomeOf({ damage, remaining, writes, lostWrites, listsChanges }) {
+export function outcomeOf({ damage, remaining, writes, lostWrites, sampledKeys, listsChanges }) {
   const lines = [...damage ?? [], ...remaining];
   if (damage === null) lines.push("DemoApp did not see your changes, so it cannot tell whether they did damage.");
   else lines.push(damage.length > 0 ? "A drill with damage sets no best time." : "No damage was seen.");
+  if (typeof sampledKeys === "number") lines.push(`The database had too many keys to check all, so DemoApp checked ${sampledKeys}.`);
   if (lostWrites === null) lines.push("The data was not checked at the end.");
   if (lostWrites) lines.push(`${lostWrites} of ${writes} acknowledged test writes were missing at the end.`);
   if (lostWrites === 0 && !damage?.length) lines.push(`All ${writes} acknowledged test writes were kept.`);

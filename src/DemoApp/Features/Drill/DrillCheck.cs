@@ -63,7 +63,7 @@ internal sealed class DrillCheck(DrillRecord drill, Canary canary, ObservedState
     {
         var world = states.Current;
         var objects = await ReadObjectsAsync(ct);
-        var lists = await Task.WhenAll(RespondingDatabases(world).Select(name => canary.ListKeysAsync(name, MaxKeys, ct)));
+        var lists = await Task.WhenAll(RespondingDatabases(world).Select(name => canary.ListKeysAsync(name, MaxKeys + 1, ct)));
         if (objects.Count < world.Clusters.Length || lists.Contains(null))
         {
             return null;
@@ -71,7 +71,10 @@ internal sealed class DrillCheck(DrillRecord drill, Canary canary, ObservedState
 
         // A key that has not replicated yet would seem lost while its database is down.
         var everywhere = lists.SelectMany(keys => keys!).GroupBy(key => key.Name).Where(copies => copies.Count() >= lists.Length);
-        return new(objects, [.. everywhere.Select(copies => copies.First())]);
+        return new(objects, [.. everywhere.Select(copies => copies.First()).Take(MaxKeys)])
+        {
+            IsSample = lists.Any(keys => keys!.Length > MaxKeys),
+        };
     }
 
     /// <summary>Returns the data that no responding database has any more; null if none responds, or one could not be read.</summary>

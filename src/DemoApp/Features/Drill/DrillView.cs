@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using DemoApp.Features.Diagnosis;
 
 namespace DemoApp.Features.Drill;
@@ -67,6 +68,10 @@ internal sealed record Debrief(
 
     /// <summary>Lost data, outages, forbidden states and missing objects; null if an earlier release could not judge them.</summary>
     public ImmutableArray<string>? Damage { get; init; }
+
+    /// <summary>How many of the earlier keys were looked for, if there were too many to look for all. Otherwise it is absent.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? SampledKeys { get; init; }
 
     /// <summary>Whether the events include the learner's changes. API servers that are not the lab's own do not report them.</summary>
     public bool ListsChanges { get; init; }

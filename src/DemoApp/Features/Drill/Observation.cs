@@ -19,4 +19,8 @@ internal sealed record Observation(
 /// <summary>What existed before the incident. Only that can be lost.</summary>
 /// <param name="Objects">By cluster.</param>
 /// <param name="Keys">Keys that every responding database had.</param>
-internal sealed record Baseline(ImmutableDictionary<string, DrillObjects> Objects, ImmutableArray<StoredKey> Keys);
+internal sealed record Baseline(ImmutableDictionary<string, DrillObjects> Objects, ImmutableArray<StoredKey> Keys)
+{
+    /// <summary>Whether a database had more keys than a drill can store, so that these are a sample.</summary>
+    public bool IsSample { get; init; }
+}
