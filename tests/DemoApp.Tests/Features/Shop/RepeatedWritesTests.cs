@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using DemoApp.Features.Audience;
 using DemoApp.Features.Shop;
 using DemoApp.Redis;
 using DemoApp.Redis.Routes;
@@ -185,6 +186,32 @@ public abstract partial class RepeatedWritesTests(Func<Task<IShopDatabase>> star
         Assert.True(await testdb.GetDatabase().KeyDeleteAsync(ShopKeys.Writes(id, "site-b")));
 
         await ResendUntilAsync(host, () => testdb.GetDatabase().HashLength(ShopKeys.Cart(id)) < 700);
+    }
+
+    [Fact]
+    public async Task Cart_WhileAChangeIsMissingBehindAThousandPageViews_IsNotCompacted()
+    {
+        await using var redis = await startDatabase();
+        using var testdb = await redis.ConnectAsync();
+        await using var host = await ShopHost.ServingAsync(redis.Port);
+        var id = new string('a', 32);
+        host.Cookies.Add(host.Client.BaseAddress!, new Cookie("cart", id, "/"));
+        await host.PostAsync("/sites/site-b/cart", ("product", "bell"));
+        for (var view = 0; view < Claim.Window; view++)
+        {
+            await host.ShopAsync("site-b");
+        }
+        await testdb.GetDatabase().KeyDeleteAsync([ShopKeys.Writes(id, "site-b"), ShopKeys.Cart(id)]);
+        await testdb.GetDatabase().HashSetAsync(
+            ShopKeys.Cart(id), [.. Enumerable.Range(1, 1200).Select(n => new HashEntry($"{n}@r{n}:s:mug:1", n))]);
+        await host.ShopAsync();
+
+        for (var attempt = 0; attempt < 20; attempt++)
+        {
+            Assert.Equal(HttpStatusCode.TooManyRequests, (await host.PostAsync("/sites/site-a/cart", ("product", "mug"))).StatusCode);
+        }
+        await testdb.GetDatabase().SortedSetAddAsync(ShopKeys.Writes(id, "site-b"), [new(1, 1), new(2, 2)]);
+        await ResendUntilAsync(host, () => testdb.GetDatabase().HashLength(ShopKeys.Cart(id)) < 100);
     }
 
     [Fact]

@@ -138,8 +138,13 @@ internal sealed partial class CartMaintenance(TestdbOptions options, TimeProvide
         var hasAllChanges = claims.Zip(await marks).All(pair => LacksOnlyViews(claim: pair.First, found: pair.Second));
         return (log, hasAllChanges);
 
-        bool LacksOnlyViews(Claim claim, RedisValue[] found) =>
-            WriteMarks.FindMissing(claim, found).All(write.Session.HistoryAt(claim.Site).IsView);
+        bool LacksOnlyViews(Claim claim, RedisValue[] found)
+        {
+            var missing = WriteMarks.FindMissing(claim, found).ToArray();
+            // A site's writes arrive in order, so those that are too old to be looked for have come once the next one has.
+            var mayLackEarlier = claim.HasEarlier && missing.Contains(claim.Latest[0].First);
+            return !mayLackEarlier && missing.All(write.Session.HistoryAt(claim.Site).IsView);
+        }
     }
 
     private static partial class Log
