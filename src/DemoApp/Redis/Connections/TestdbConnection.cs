@@ -80,12 +80,13 @@ internal sealed partial class TestdbConnection(
     /// Tests the commands of a page without storing anything: ZADD XX changes only a member that exists, and none does. A replica and a
     /// database without memory refuse it all the same.
     /// </summary>
-    public Task<PingResult> ProbeWritesAsync(CancellationToken cancellationToken) => AskAsync(
-        Database,
-        static database => Task.WhenAll(
-            database.SortedSetAddAsync(ProbeKey, "probe", 0, SortedSetWhen.Exists | SortedSetWhen.GreaterThan),
-            database.HashGetAllAsync(ProbeKey)),
-        cancellationToken);
+    public static Task SendWriteProbeAsync(IDatabase database) => Task.WhenAll(
+        database.SortedSetAddAsync(ProbeKey, "probe", 0, SortedSetWhen.Exists | SortedSetWhen.GreaterThan),
+        database.HashGetAllAsync(ProbeKey));
+
+    /// <summary>Sends <see cref="SendWriteProbeAsync"/> on the connection in use.</summary>
+    public Task<PingResult> ProbeWritesAsync(CancellationToken cancellationToken) =>
+        AskAsync(Database, SendWriteProbeAsync, cancellationToken);
 
     /// <summary>Reads one key from each primary of a Redis Cluster, on the connection in use.</summary>
     public Task<PingResult> ProbeShardsAsync(CancellationToken cancellationToken) => ProbeShardsAsync(Database!, cancellationToken);

@@ -114,6 +114,22 @@ public sealed class ErrorsOfTheDatabaseTests
         await IsBackAsync(shop);
     }
 
+    [Theory]
+    [InlineData("maxmemory", "1")]
+    [InlineData("min-replicas-to-write", "1")]
+    public async Task Server_ThatAnswersPingButRefusesWrites_FailsTheBuiltInVisitor_WithoutAnAttendee(string setting, string value)
+    {
+        using var redis = new RedisServer();
+        await using var admin = await redis.ConnectAsync();
+        await using var shop = await ShopHost.ServingAsync(redis.Port);
+        Assert.Equal((TestdbStatus.Serving, 0), (await shop.Site.SampleAsync(Ct), await admin.GetServers()[0].DatabaseSizeAsync()));
+
+        await admin.GetServers()[0].ConfigSetAsync(setting, value);
+
+        Assert.Equal(TestdbStatus.Refused, await shop.Site.SampleAsync(Ct));
+        await shop.UntilAsync(TestdbStatus.Refused);
+    }
+
     [Fact]
     public async Task Clients_TooMany_IsSaidAndOverWhenThereIsRoom()
     {

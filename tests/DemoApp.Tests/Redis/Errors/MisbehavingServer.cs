@@ -89,6 +89,8 @@ internal sealed class MisbehavingServer : IDisposable
         "PING" => "+PONG\r\n",
         "ECHO" => Bulk(words[1]),
         "INFO" => Bulk("redis_version:7.0.15\r\nrole:master\r\n"),
+        "ZADD" => ":0\r\n",
+        "HGETALL" => "*0\r\n",
         "CLIENT" or "SELECT" => "+OK\r\n",
         _ => "-ERR unknown command\r\n",
     };

@@ -6,8 +6,8 @@ using DemoApp.Redis;
 namespace DemoApp.Features.Reports.Seconds;
 
 /// <summary>
-/// Measures what a shop request would get in each cluster, so that charts and reports are complete without attendees. It only sends a
-/// PING over the shop's route, so it changes no data and appears in no request count.
+/// Measures what a shop request would get in each cluster, so that charts and reports are complete without attendees. It sends a
+/// probe over the shop's route, which changes no data and appears in no request count.
 /// </summary>
 internal sealed class BuiltInVisitor(
     TestdbSites sites, TestdbMonitor testdb, RunBook runs, TimeProvider time, ILogger<BuiltInVisitor> logger)
