@@ -889,6 +889,7 @@ export interface components {
             lostWrites?: number | null;
             outcome?: string | null;
             remaining: string[];
+            sampledKeys?: number | null;
             stillDown: string[];
             title: string;
             writes: number;
@@ -1012,6 +1013,7 @@ export interface components {
         HeadlineFigures: {
             cluster: string;
             databaseDowntimeSeconds: number;
+            databaseUnknownSeconds?: number;
             noPodReadySeconds: number;
             podsBackSeconds: number;
             shopDowntimeSeconds?: number | null;
@@ -1352,6 +1354,7 @@ export interface components {
             isCurrent: boolean;
             isFederated: boolean;
             isListed: boolean;
+            isTunnelBroken?: boolean;
             nodes: number;
             pods: components["schemas"]["RecordedPod"][];
             rec?: (components["schemas"]["RecordedRec"] | (never | null)) | null;
@@ -1406,6 +1409,7 @@ export interface components {
             mode: string;
             operations: components["schemas"]["OperationReport"][];
             outageAtStart?: (components["schemas"]["OutageStatus"] | (never | null)) | null;
+            redacted?: boolean;
             replicas?: (components["schemas"]["ReplicasReport"] | (never | null)) | null;
             restarts?: number;
             seconds: components["schemas"]["SecondColumns"];
@@ -2107,6 +2111,14 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemDetails"];
                 };
             };
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -2151,6 +2163,14 @@ export interface operations {
                 };
             };
             400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            401: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -3946,6 +3966,14 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemDetails"];
                 };
             };
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -4004,6 +4032,14 @@ export interface operations {
                 };
             };
             400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            403: {
                 headers: {
                     [name: string]: unknown;
                 };

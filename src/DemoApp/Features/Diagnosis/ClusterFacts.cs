@@ -34,6 +34,9 @@ internal sealed record ClusterFacts(string Name, RecSnapshot? Rec, Quorum Quorum
     /// <summary>Whether the database replies with errors, or the port-forward to it is broken. A repair fixes neither.</summary>
     public bool HasAccessProblem { get; init; }
 
+    /// <summary>Whether the port-forward is broken. The shop then fails, although the database itself may be well.</summary>
+    public bool IsTunnelBroken { get; init; }
+
     /// <summary>Whether the database was down at DemoApp's start, and its REDB, an operation or a report shows a recovery.</summary>
     public bool WasLeftBroken { get; init; }
 
@@ -103,6 +106,7 @@ internal sealed record ClusterFacts(string Name, RecSnapshot? Rec, Quorum Quorum
             Faults = [.. cluster.Chaos.Faults.Where(chaos => chaos.IsInjected).Select(NetworkFaults.KindOf)],
             IsBlocked = NetworkFaults.FindBlocking(cluster) is not null,
             HasAccessProblem = database is { Talks: true } or { TunnelError: not null },
+            IsTunnelBroken = database?.TunnelError is not null,
             DatabaseSince = database?.Since ?? default,
         };
     }

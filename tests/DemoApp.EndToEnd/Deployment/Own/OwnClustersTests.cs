@@ -155,6 +155,7 @@ public sealed class OwnClustersTests(SharedLab shared) : IClassFixture<SharedLab
         await AssertFailsAsync("settings", "Context demo-clustera's API server is unreachable", kubeconfig);
         await demo.DoAsync("""{"kind":"route","cluster":"demo-clustera","service":"group"}""");
         await demo.StatusBecomesAsync("/", 200);
+        Assert.Contains("\"databaseUnknownSeconds\"", (await demo.PageAsync("/api/v1/report?format=json")).Body, StringComparison.Ordinal);
 
         home.GoOnline();
         await Until.SeenAsync("the route in another replica", Lab.ClusterAsync, view => $"{view["route"]!["service"]}" == "group");

@@ -71,6 +71,10 @@ internal static class ReportHeadline
             _ => Figure.Duration("Shop downtime", shop ?? 0, "errors, until a failover ended them"),
         };
         yield return Figure.Duration("Database downtime", figures.DatabaseDowntimeSeconds, "down or silent");
+        if (figures.DatabaseUnknownSeconds > 0)
+        {
+            yield return Figure.Duration("Database unknown", figures.DatabaseUnknownSeconds, "the port-forward to it was broken");
+        }
         if (figures.NoPodReadySeconds > 0)
         {
             yield return Figure.Duration("No pod ready", figures.NoPodReadySeconds, "no pod, no quorum, no database");

@@ -90,13 +90,17 @@ internal static class ReportTable
         .Where(change => !ClusterEvents.OnlyCarriesFacts(change))
         .Select(change => new ReportRow("event", change.Cluster, $"{change.Kind}") { At = change.At, Text = change.Text, By = change.By });
 
-    private static ReportRow[] Durations(string section, HeadlineFigures figures) =>
-    [
-        new(section, figures.Cluster, "shopDowntimeSeconds", figures.ShopDowntimeSeconds),
-        new(section, figures.Cluster, "databaseDowntimeSeconds", figures.DatabaseDowntimeSeconds),
-        new(section, figures.Cluster, "noPodReadySeconds", figures.NoPodReadySeconds),
-        new(section, figures.Cluster, "podsBackSeconds", figures.PodsBackSeconds),
-    ];
+    private static IEnumerable<ReportRow> Durations(string section, HeadlineFigures figures)
+    {
+        yield return new(section, figures.Cluster, "shopDowntimeSeconds", figures.ShopDowntimeSeconds);
+        yield return new(section, figures.Cluster, "databaseDowntimeSeconds", figures.DatabaseDowntimeSeconds);
+        yield return new(section, figures.Cluster, "noPodReadySeconds", figures.NoPodReadySeconds);
+        yield return new(section, figures.Cluster, "podsBackSeconds", figures.PodsBackSeconds);
+        if (figures.DatabaseUnknownSeconds > 0)
+        {
+            yield return new(section, figures.Cluster, "databaseUnknownSeconds", figures.DatabaseUnknownSeconds);
+        }
+    }
 
     private static IEnumerable<ReportRow> SecondRows(Report report, SiteColumns site)
     {

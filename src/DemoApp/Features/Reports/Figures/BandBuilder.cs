@@ -35,11 +35,11 @@ internal static class BandBuilder
         var failedVisits = Merge(shop).Where(span => span.State != WordOf(TestdbStatus.Serving)).ToArray();
         var betweenVisits = Observe(seconds, periods.Where(period => period.IsShopCutOff), cluster => WordOf(cluster.Facts.Database))
             .Where(span => !failedVisits.Any(visits => visits.From <= span.To + seconds.Step && span.From <= visits.To + seconds.Step));
-        return new(
-            site.Site, Overlay(betweenVisits, untilFailure, shop, observed),
-            Overlay(
-                database.Where(span => span.To <= eventsFrom.ToUnixTimeSeconds()),
-                Observe(seconds, periods, cluster => WordOf(cluster.Facts.Database)), database));
+        var databaseBand = Overlay(
+            database.Where(span => span.To <= eventsFrom.ToUnixTimeSeconds()),
+            Observe(seconds, periods, cluster => WordOf(cluster.Facts.Database)), database);
+        var unobserved = Observe(seconds, periods.Where(period => period.Cluster.Facts.IsTunnelBroken), _ => "unobserved");
+        return new(site.Site, Overlay(betweenVisits, untilFailure, shop, observed), [.. Subtract(databaseBand, unobserved)]);
 
         IEnumerable<StateSpan> Sample(Func<int, TestdbStatus> statusAt) =>
             seconds.At.Select((at, i) => new StateSpan(WordOf(statusAt(i)), at, at + seconds.Step));

@@ -11,10 +11,10 @@ internal sealed record ClusterPeriod(double From, double To, ClusterDiagnosis Cl
     /// <summary>Null while the pods could not be seen.</summary>
     public int? ReadyPods => Cluster.Nodes.Quorum is null ? null : Cluster.Nodes.Ready;
 
-    public bool IsDatabaseDown => Cluster.Facts.IsDatabaseDown;
+    public bool IsDatabaseDown => Cluster.Facts is { IsDatabaseDown: true, IsTunnelBroken: false };
 
     /// <summary>Whether the shop's only database has failed. The visitor asks once a second, so it may miss a short period.</summary>
-    public bool IsShopCutOff => IsDatabaseDown && !Cluster.Facts.IsRerouted && Cluster.OpenIncident is not null;
+    public bool IsShopCutOff => Cluster.Facts is { IsDatabaseDown: true, IsRerouted: false } && Cluster.OpenIncident is not null;
 
     /// <summary>Adds up the time since the run began. The recorded seconds start earlier.</summary>
     public static double Total(Report report, IEnumerable<ClusterPeriod> periods) =>

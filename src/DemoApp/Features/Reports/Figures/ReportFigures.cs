@@ -24,7 +24,10 @@ internal static class ReportFigures
         var sincePodsLost = ClusterPeriod.List(report, site.Site).SkipWhile(period => period.ReadyPods != 0).ToArray();
         return new(
             site.Site, Downtime(report, site), Math.Round(DatabaseDowntime(report, site), 3), Total(period => period.ReadyPods == 0),
-            Total(period => period.ReadyPods == period.Cluster.Nodes.Total && period.IsDatabaseDown), report.WritesLost);
+            Total(period => period.ReadyPods == period.Cluster.Nodes.Total && period.IsDatabaseDown), report.WritesLost)
+        {
+            DatabaseUnknownSeconds = Math.Round(TunnelDowntime(report, site), 3),
+        };
 
         double Total(Func<ClusterPeriod, bool> counts) => Math.Round(ClusterPeriod.Total(report, sincePodsLost.Where(counts)), 3);
     }
@@ -61,7 +64,8 @@ internal static class ReportFigures
             .OrderBy(site => site.Times.BrokenAt ?? DateTimeOffset.MaxValue),
     ];
 
-    public static SiteReport[] DatabasesDown(Report report) => [.. report.Sites.Where(site => site.Times.StoppedAt is not null)];
+    public static SiteReport[] DatabasesDown(Report report) =>
+        [.. report.Sites.Where(site => site.Times.StoppedAt is not null && !LostOnlyItsTunnel(report, site))];
 
     public static double? Downtime(Report report, SiteReport site)
     {
@@ -86,4 +90,10 @@ internal static class ReportFigures
         var cluster = report.Events.FirstOrDefault(change => change.At >= report.BeganAt && change.Cluster is not null)?.Cluster;
         return report.FirstBroken() ?? report.Sites.FirstOrDefault(site => site.Site == cluster) ?? report.Sites.FirstOrDefault();
     }
+
+    private static double TunnelDowntime(Report report, SiteReport site) =>
+        ClusterPeriod.Total(report, ClusterPeriod.List(report, site.Site).Where(period => period.Cluster.Facts.IsTunnelBroken));
+
+    private static bool LostOnlyItsTunnel(Report report, SiteReport site) =>
+        TunnelDowntime(report, site) > 0 && DatabaseDowntime(report, site) == 0;
 }

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace DemoApp.Features.Reports.Model;
 
 /// <summary>The figures at the top of the report's page.</summary>
@@ -9,4 +11,9 @@ namespace DemoApp.Features.Reports.Model;
 /// <param name="WritesLost">How many acknowledged writes are lost or still missing, in all clusters. Null if none was checked.</param>
 internal sealed record HeadlineFigures(
     string Cluster, double? ShopDowntimeSeconds, double DatabaseDowntimeSeconds, double NoPodReadySeconds, double PodsBackSeconds,
-    long? WritesLost);
+    long? WritesLost)
+{
+    /// <summary>How long the port-forward was broken. The database's downtime leaves that time out. It is absent if 0.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public double DatabaseUnknownSeconds { get; init; }
+}

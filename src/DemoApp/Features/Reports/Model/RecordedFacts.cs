@@ -28,12 +28,19 @@ internal sealed record RecordedFacts(
     bool HasKubernetes, bool IsCurrent, bool IsListed, bool ArePodsVisible, bool IsFederated, ImmutableArray<string> Faults,
     bool IsBlocked, bool HasAccessProblem, bool WasLeftBroken, int? Endpoints = null)
 {
+    /// <summary>Whether the port-forward to the database was broken. It is absent if not, and in reports of earlier releases.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsTunnelBroken { get; init; }
+
     public static RecordedFacts From(ClusterFacts facts) => new(
         facts.Rec is { } rec ? new(rec.Name, rec.State, rec.ClusterRecovery == true) { CreatedAt = rec.CreatedAt } : null,
         facts.Quorum.Desired,
         [.. facts.Quorum.Pods.Select(pod => new RecordedPod(pod.Name, pod.Ready, pod.Status, pod.Revision))],
         facts.Database, facts.Route, facts.Shop, facts.HasKubernetes, facts.IsCurrent, facts.IsListed, facts.ArePodsVisible,
-        facts.IsFederated, facts.Faults, facts.IsBlocked, facts.HasAccessProblem, facts.WasLeftBroken, facts.Endpoints);
+        facts.IsFederated, facts.Faults, facts.IsBlocked, facts.HasAccessProblem, facts.WasLeftBroken, facts.Endpoints)
+    {
+        IsTunnelBroken = facts.IsTunnelBroken,
+    };
 
     public ClusterFacts ToFacts(string cluster)
     {
@@ -51,6 +58,7 @@ internal sealed record RecordedFacts(
             Faults = Faults,
             IsBlocked = IsBlocked,
             HasAccessProblem = HasAccessProblem,
+            IsTunnelBroken = IsTunnelBroken,
             WasLeftBroken = WasLeftBroken,
         };
     }

@@ -33,6 +33,33 @@ public sealed class ReportHeadlineTests
         Assert.Equal(["Serving", "Down", "Serving"], BandBuilder.Of(report)[0].Shop.Select(span => span.State));
     }
 
+    /// <param name="brokenFrom">The port-forward is broken from this second until the fourth.</param>
+    [Theory]
+    [InlineData("ok 500 500 500 ok", 1, "Outage in demo-clustera", 3, 0, "Serving Serving")]
+    [InlineData("ok 504 500 500 ok", 2, "Outage in demo-clustera", 3, 1, "Serving Silent Serving")]
+    [InlineData("ok failover failover failover ok", 1, "No outage in demo-clustera", 0, 0, "Serving Serving")]
+    public void PortForward_ThatIsBroken_IsDowntimeOfTheShop_ButNotOfTheDatabase(
+        string visits, int brokenFrom, string title, double shop, double database, string band)
+    {
+        var report = Samples.Visited(visits);
+        var events = report.Events.Select(change => change with
+        {
+            Facts = change.Facts!.ToDictionary(facts => facts.Key, facts => facts.Value with
+            {
+                IsTunnelBroken = change.At >= Samples.Began.AddSeconds(brokenFrom) && change.At < Samples.Began.AddSeconds(4),
+            }),
+        });
+        report = report with { Events = [.. events] };
+
+        var figures = ReportFigures.Measure(report)!;
+        Assert.Equal(
+            (title, shop, database, 4 - brokenFrom),
+            (ReportHeadline.Title(report), figures.ShopDowntimeSeconds, figures.DatabaseDowntimeSeconds, figures.DatabaseUnknownSeconds));
+        Assert.Equal(band, string.Join(' ', BandBuilder.Of(report)[0].Database.Select(span => span.State)));
+        Assert.Equal($"{4 - brokenFrom} s", ReportHeadline.Figures(report).Single(figure => figure.Name == "Database unknown").Value);
+        Assert.Contains("databaseUnknownSeconds", CsvReport.Of(report), StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Sentence_OfAnEarlierReleaseWithoutDowntime_NamesTheDatabase()
     {
