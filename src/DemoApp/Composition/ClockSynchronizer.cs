@@ -12,7 +12,7 @@ internal sealed class ClockSynchronizer(
 {
     protected override async Task RunAsync(CancellationToken stoppingToken)
     {
-        using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(500), Time);
+        using var timer = new PeriodicTimer(TimeSpan.FromSeconds(5), Time);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
             if (runs.Current is null && !operations.Current.Any(operation => operation.IsRunning))
