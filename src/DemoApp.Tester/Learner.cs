@@ -237,6 +237,7 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
         var hint = Options switch
         {
             { UsesSentinel: true } => "Use REDIS_SENTINELS and REDIS_SENTINEL_MASTER, or ConnectionStrings__redis, or set --port.",
+            { Attaches: true, ListensBeyondLoopback: true } => "Point the application at that port of this machine, and check its log.",
             { Attaches: true } => "Point the application at that address. From a container, it also needs --listen.",
             _ => "Use the address in REDIS_URL, REDIS_HOST and REDIS_PORT, or ConnectionStrings__redis, or set --port.",
         };
