@@ -15,6 +15,9 @@ spec:
         # A single pod has no other replica to drain to.
         - name: Hosting__Drain
           value: "00:00:02"
+        # A workshop starts all its labs at once, and each compiles its code and creates two clusters before it listens.
+        startupProbe:
+          failureThreshold: 300
         resources:
           # On a real node, the lab's working set was 266 MiB without attendees, and 410 MiB at its peak.
           requests:
