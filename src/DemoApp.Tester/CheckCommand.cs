@@ -12,14 +12,14 @@ internal sealed record CheckResult(string[] Failures, string[] Output);
 internal sealed record CheckCommand(string? Command, string Option, string Subject)
 {
     /// <exception cref="AppTestException">The shell cannot run it.</exception>
-    public async Task<CheckResult> RunAsync(TestLab lab, Scenario scenario, CancellationToken ct)
+    public async Task<CheckResult> RunAsync(TestLab lab, Scenario scenario, StallMonitor stalls, CancellationToken ct)
     {
         if (Command is null)
         {
             return new([], []);
         }
         await using var process = lab.Start(StartInfo.ForShell(Command), scenario);
-        await lab.WaitAsync(() => process.ExitCode is not null, lab.Options.StartTimeout, ct);
+        await stalls.WaitAsync(lab, () => process.ExitCode is not null, lab.Options.StartTimeout, ct);
         if (process.ExitCode is 0)
         {
             return new([], []);

@@ -14,6 +14,9 @@ internal sealed class Observer(
 
     public Failover? Failover { get; init; }
 
+    /// <summary>Null outside a scenario, where no limit is judged.</summary>
+    public StallMonitor? StallMonitor { get; init; }
+
     public Observation Observe()
     {
         var since = new[] { beganAt - Observation.LeadIn, application.StartedAt }.Max();
@@ -28,25 +31,29 @@ internal sealed class Observer(
             WorkerExits = [.. application.WorkerExits.Where(exit => exit.At >= beganAt)],
             PausedAt = pausedAt,
             Failover = Failover,
+            Stalls = StallMonitor?.Measure() ?? Stalls.None,
         };
     }
 
-    public RecoveryStatus Poll()
-    {
-        var status = new RecoveryStatus(Observe());
-        if (status.NeedsPause)
-        {
-            pausedAt = status.Seen.Now;
-            application.Load.IsPaused = true;
-        }
-        return status;
-    }
+    public RecoveryStatus Poll() => Assess(Observe());
 
     /// <param name="isComplete">Must come true in time.</param>
-    public async Task<RecoveryStatus> WatchAsync(Func<RecoveryStatus, bool> isComplete, CancellationToken ct)
+    public async Task<Observation> WatchAsync(Func<RecoveryStatus, bool> isComplete, CancellationToken ct)
     {
-        RecoveryStatus status = null!;
-        await lab.WaitAsync(() => isComplete(status = Poll()), TimeSpan.FromDays(1), ct);
+        Observation seen = null!;
+        await lab.WaitAsync(() => isComplete(Assess(seen = Observe())), TimeSpan.FromDays(1), ct);
+        return seen;
+    }
+
+    /// <summary>The status is in run time, so that a stall does not use up the time in which the application can show a recovery.</summary>
+    private RecoveryStatus Assess(Observation seen)
+    {
+        var status = new RecoveryStatus(seen.WithoutStalls());
+        if (status.NeedsPause)
+        {
+            pausedAt = seen.Now;
+            application.Load.IsPaused = true;
+        }
         return status;
     }
 }

@@ -56,15 +56,17 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
         {
             return new(scenario, null) { Gaps = ["The Sentinels did not agree on a healthy master and replica. Run this scenario alone."] };
         }
+        // A request of the run-up may still be waiting when the fault begins, so a stall in the run-up counts too.
+        using var stalls = new StallMonitor(lab.Log, lab.Time);
+        lab.First.StallMonitor = stalls;
         var processes = await FindLastingProcessesAsync(baseline, ct);
         lab.First.HangUpAfter = scenario.FailsOver
             ? null : WaitRules.FindHangUpDelay(Options, baseline, ClientLibrary.Find(lab.Log.Library));
 
-        using var stalls = new StallMonitor(lab.Time);
         var beganAt = Now;
-        var (returnedAt, failover, checkDuring) = await PlayAsync(scenario, ct);
-        var observer = new Observer(lab, application, scenario, baseline, beganAt, returnedAt) { Failover = failover };
-        var seen = (await observer.WatchAsync(status => new Judge(status).IsComplete, ct)).Seen;
+        var (returnedAt, failover, checkDuring) = await PlayAsync(scenario, stalls, ct);
+        var observer = new Observer(lab, application, scenario, baseline, beganAt, returnedAt) { Failover = failover, StallMonitor = stalls };
+        var seen = await observer.WatchAsync(status => new Judge(status).IsComplete, ct);
         seen = seen with { HasLostProcess = processes.Count > 0 && !processes.IsSubsetOf(application.Process!.FindFamily()) };
         if (seen.ExitCode is not null)
         {
@@ -74,7 +76,8 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
         {
             return stalls.AddTo(new(scenario, seen) { Summary = "not as planned", Gaps = [trouble] });
         }
-        var result = new Judge(new(seen)).Decide();
+        var rules = new StallRules(seen);
+        var result = rules.Decide();
         var remarks = Describe(seen);
 
         // The check sees the connections that the application is left with, and needs an address that answers.
@@ -82,7 +85,7 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
         {
             await lab.First.SetModeAsync(ProxyMode.Serving, ct);
         }
-        var checkAfter = await CheckAsync(result, ct);
+        (result, var checkAfter) = await CheckAsync(result, rules.PassesWithoutStalls, stalls, ct);
         if (!scenario.FailsOver)
         {
             await lab.First.SetModeAsync(ProxyMode.Serving, ct);
@@ -120,7 +123,8 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
     }
 
     /// <returns>The time from which the application could use a database again, and the result of <c>--check-during</c>.</returns>
-    private async Task<(TimeSpan ReturnedAt, Failover? Failover, CheckResult Check)> PlayAsync(Scenario scenario, CancellationToken ct)
+    private async Task<(TimeSpan ReturnedAt, Failover? Failover, CheckResult Check)> PlayAsync(
+        Scenario scenario, StallMonitor stalls, CancellationToken ct)
     {
         if (scenario.HangsSentinel)
         {
@@ -134,7 +138,8 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
         {
             lab.First.Scripts.Flush();
         }
-        var check = new CheckCommand(Options.CheckDuring, "--check-during", "The check during the fault").RunAsync(lab, scenario, ct);
+        var check = new CheckCommand(Options.CheckDuring, "--check-during", "The check during the fault")
+            .RunAsync(lab, scenario, stalls, ct);
         var failover = scenario.FailsOver ? await lab.Sentinel!.WaitForFailoverAsync(hitAt, scenario.IsSwitchover, ct) : null;
         await Task.WhenAll(PlayStepsAsync(), check);
         if (scenario.CountsFromLastStep)
@@ -148,14 +153,15 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
         await lab.First.SetModeAsync(ProxyMode.Serving, ct);
         return (lab.First.History[^1].At, null, await check);
 
+        // The steps last in run time. Otherwise a stall would shorten the fault until a call without a timeout stays within the limit.
         async Task PlayStepsAsync()
         {
             var restart = scenario.RestartsServer ? lab.Server.RestartAsync(scenario.LosesData, ct) : Task.CompletedTask;
-            await Task.WhenAll(restart, lab.WaitAsync(() => HasExited, steps[0].Duration, ct));
+            await Task.WhenAll(restart, stalls.WaitAsync(lab, () => HasExited, steps[0].Duration, ct));
             foreach (var (mode, duration) in steps.Skip(1))
             {
                 await lab.First.SetModeAsync(mode, ct);
-                await lab.WaitAsync(() => HasExited, duration, ct);
+                await stalls.WaitAsync(lab, () => HasExited, duration, ct);
             }
         }
     }
@@ -186,27 +192,30 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
     }
 
     /// <summary>Runs <c>--check</c> without requests. An application that was back must still work after it.</summary>
-    private async Task<CheckResult> CheckAsync(ScenarioResult result, CancellationToken ct)
+    /// <returns>The result with any relapse, and the outcome of the check itself.</returns>
+    private async Task<(ScenarioResult Result, CheckResult Check)> CheckAsync(
+        ScenarioResult result, bool wasBack, StallMonitor stalls, CancellationToken ct)
     {
         if (Options.Check is null)
         {
-            return new([], []);
+            return (result, new([], []));
         }
         await application.Load.StopAsync(Options.MaxWait);
         var beganAt = Now;
-        var check = await new CheckCommand(Options.Check, "--check", "The check").RunAsync(lab, result.Scenario, ct);
-        if (result.Verdict != Verdict.Passed)
+        var check = await new CheckCommand(Options.Check, "--check", "The check").RunAsync(lab, result.Scenario, stalls, ct);
+        if (!wasBack)
         {
-            return check;
+            return (result, check);
         }
         application.Load.Start();
         var observer = new Observer(lab, application, result.Scenario, result.Seen!.Baseline, beganAt, Now)
         {
             Failover = result.Seen.Failover,
+            StallMonitor = stalls,
         };
         var after = await observer.WatchAsync(status => status.IsBack || status.IsOverdue || status.Seen.ExitCode is not null, ct);
-        var output = after.Seen.ExitCode is null ? [] : await application.Process!.DescribeOutputAsync();
-        return new([.. check.Failures, .. new Judge(after).FindRelapses()], [.. check.Output, .. output]);
+        var output = after.ExitCode is null ? [] : await application.Process!.DescribeOutputAsync();
+        return (new StallRules(after).AddRelapses(result), check with { Output = [.. check.Output, .. output] });
     }
 
     private string[] Describe(Observation seen) => seen switch

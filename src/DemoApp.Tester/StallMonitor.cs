@@ -1,11 +1,9 @@
 using DemoApp.Tester.Verdicts;
+using DemoApp.Tester.Wire;
 
 namespace DemoApp.Tester;
 
-/// <summary>
-/// Measures for how long the test's own process does not run, as on a paused virtual machine. That time counts as the application's wait,
-/// and cannot be subtracted, because the application's timeouts expire during it.
-/// </summary>
+/// <summary>Measures when the test's own process does not run, as on a paused virtual machine.</summary>
 internal sealed class StallMonitor : IDisposable
 {
     private static readonly TimeSpan Heartbeat = TimeSpan.FromMilliseconds(50);
@@ -17,49 +15,61 @@ internal sealed class StallMonitor : IDisposable
     private static readonly TimeSpan MinTotal = TimeSpan.FromMilliseconds(500);
 
     private readonly Lock gate = new();
-    private readonly TimeProvider time;
+    private readonly WireLog log;
     private readonly ITimer timer;
-    private long lastBeat;
-    private TimeSpan total;
+    private TimeSpan lastBeat;
+    private Stalls stalls = Stalls.None;
 
-    public StallMonitor(TimeProvider time)
+    public StallMonitor(WireLog log, TimeProvider time)
     {
-        this.time = time;
-        lastBeat = time.GetTimestamp();
+        this.log = log;
+        lastBeat = log.Now;
         timer = time.CreateTimer(_ => Measure(), null, Heartbeat, Heartbeat);
     }
 
-    /// <summary>The verdict stays as it is, because a stall does not show that the application is sound.</summary>
-    public ScenarioResult AddTo(ScenarioResult result)
+    /// <summary>The present on a clock that stands still during stalls.</summary>
+    public TimeSpan RunTime
     {
-        var stalled = Measure();
-        if (stalled < MinTotal)
+        get
         {
-            return result;
+            var now = log.Now;
+            return Measure().ToRunTime(now);
         }
-        if (result.Verdict == Verdict.Passed)
-        {
-            return result with { Stalled = stalled };
-        }
-        var remark = $"The test itself stalled for {Wording.Format(stalled)}, which may have caused this result. "
-            + "Run it again when the machine is less busy.";
-        return result with { Stalled = stalled, Remarks = [.. result.Remarks, remark] };
     }
 
-    public void Dispose() => timer.Dispose();
-
-    private TimeSpan Measure()
+    /// <summary>Includes a stall that has just ended, because the caller may run before the next heartbeat does.</summary>
+    public Stalls Measure()
     {
         lock (gate)
         {
-            var now = time.GetTimestamp();
-            var gap = time.GetElapsedTime(lastBeat, now);
-            lastBeat = now;
-            if (gap >= MinGap)
+            var now = log.Now;
+            if (now - lastBeat >= MinGap)
             {
-                total += gap;
+                // Only the heartbeat's delay counts, so that run time passes even on a machine that stalls all the time.
+                stalls = new([.. stalls.Periods, (lastBeat + Heartbeat, now)]);
             }
-            return total;
+            lastBeat = now;
+            return stalls;
         }
     }
+
+    /// <summary>Waits for a condition, with a timeout in run time.</summary>
+    public async Task WaitAsync(TestLab lab, Func<bool> condition, TimeSpan timeout, CancellationToken ct)
+    {
+        var deadline = RunTime + timeout;
+        var left = timeout;
+        while (left > TimeSpan.Zero && !await lab.WaitAsync(condition, left, ct))
+        {
+            left = deadline - RunTime;
+        }
+    }
+
+    /// <summary>Adds the total, unless it was too short to matter.</summary>
+    public ScenarioResult AddTo(ScenarioResult result)
+    {
+        var total = Measure().Total;
+        return total >= MinTotal || result.IsUnjudgedForStall ? result with { Stalled = total } : result;
+    }
+
+    public void Dispose() => timer.Dispose();
 }

@@ -215,7 +215,7 @@ public sealed class VerdictTests
     private static RequestSample ToRequest(TimeSpan startedAt, TimeSpan? endedAt, int status) =>
         new(Url, 0, startedAt) { EndedAt = endedAt, Status = endedAt is null ? null : status };
 
-    private static Observation Observe(string? requests, params (Expectation Expected, string Line)[] activities)
+    internal static Observation Observe(string? requests, params (Expectation Expected, string Line)[] activities)
     {
         var steps = requests?.Split('|')[1].Length ?? 16;
         var now = Returned + (Step * steps);

@@ -42,6 +42,9 @@ internal sealed class FaultProxy(
     /// <summary>How long after its first request a silent connection is closed; null to keep it until the mode ends.</summary>
     public TimeSpan? HangUpAfter { get; set; }
 
+    /// <summary>The current scenario's. <see cref="HangUpAfter"/> counts in its run time, as the wait that it tests does.</summary>
+    public StallMonitor? StallMonitor { get; set; }
+
     /// <summary>When it last accepted a connection.</summary>
     public TimeSpan? AcceptedAt { get; private set; }
 

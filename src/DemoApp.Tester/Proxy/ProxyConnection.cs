@@ -118,6 +118,23 @@ internal sealed class ProxyConnection(Socket socket, int worker, FaultProxy prox
         e is IOException or SocketException or OperationCanceledException or ObjectDisposedException or InvalidDataException
             or AuthenticationException;
 
+    private ITimer ScheduleHangUp(TimeSpan delay)
+    {
+        var stalls = proxy.StallMonitor;
+        var dueAt = stalls?.RunTime + delay;
+        return time.CreateTimer(_ => HangUpIfDue(), null, delay, Timeout.InfiniteTimeSpan);
+
+        void HangUpIfDue()
+        {
+            if (dueAt - stalls?.RunTime is { Ticks: > 0 } left)
+            {
+                hangUpTimer?.Change(left, Timeout.InfiniteTimeSpan);
+                return;
+            }
+            Enter(ProxyMode.Silent);
+        }
+    }
+
     private void Stop()
     {
         conversation.Close(byClient: false);
@@ -167,7 +184,7 @@ internal sealed class ProxyConnection(Socket socket, int worker, FaultProxy prox
                 }
                 if (isSilent && proxy.HangUpAfter is { } delay)
                 {
-                    hangUpTimer ??= time.CreateTimer(_ => Enter(ProxyMode.Silent), null, delay, Timeout.InfiniteTimeSpan);
+                    hangUpTimer ??= ScheduleHangUp(delay);
                 }
                 var forwarded = request.Items is [] ? frame : Inspect(new(request), frame);
                 await (server?.WriteAsync(forwarded, stop.Token) ?? default);

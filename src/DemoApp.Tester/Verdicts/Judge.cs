@@ -39,15 +39,13 @@ internal sealed class Judge(RecoveryStatus status)
 
     private Advice Advice => field ??= new(seen);
 
+    private IEnumerable<string> Costs =>
+        Writes.Select(writes => writes.FindLost()).Concat(Statuses.Values.Select(url => url.FindUnserved())).OfType<string>();
+
     public ScenarioResult Decide()
     {
-        // A rate limit also stops the commands that the requests would cause.
-        var isRateLimited = Statuses.Values.Any(url => url.IsRateLimited);
-        var isExplained = status.Recoveries
-            .Where(recovery => recovery.IsLate && (!isRateLimited || recovery.Expectation?.Activity.IsLasting is true))
-            .ToLookup(status.IsExplainedByBacklog);
+        var isExplained = FindLate().ToLookup(status.IsExplainedByBacklog);
         var late = isExplained[false].ToList();
-        var costs = Writes.Select(writes => writes.FindLost()).Concat(Statuses.Values.Select(url => url.FindUnserved())).OfType<string>();
         var worker = FindStoppedWorker(late);
         string?[] jobs = [worker is null ? Jobs.DescribeBacklog() : null, Jobs.DescribeUndelivered(), DescribeMissingWorker()];
         return new(seen.Scenario, seen)
@@ -55,7 +53,7 @@ internal sealed class Judge(RecoveryStatus status)
             Summary = Summarize(),
             IsWaitUnmeasured = Waits.IsUnmeasured,
             Recoveries = status.Recoveries,
-            Failures = [.. JoinByAdvice([.. FindFailures(late, worker)]), .. costs],
+            Failures = [.. JoinByAdvice([.. FindFailures(late, worker)]), .. Costs],
             Details = worker is null || seen.ExitCode is not null ? [] : [.. DescribeWork(late).Select(failure => failure.Problem)],
             Gaps = [.. new GapRules(seen).Find([.. isExplained[true]])],
             Remarks =
@@ -64,6 +62,13 @@ internal sealed class Judge(RecoveryStatus status)
                 .. jobs.OfType<string>(),
             ],
         };
+    }
+
+    /// <summary>Returns the failures without their advice.</summary>
+    public IEnumerable<string> FindProblems()
+    {
+        var late = FindLate().Where(recovery => !status.IsExplainedByBacklog(recovery)).ToList();
+        return FindFailures(late, FindStoppedWorker(late)).Select(failure => failure.Problem).Concat(Costs);
     }
 
     /// <summary>For the time from the start of <c>--check</c>, with its end as the return, says what has not stayed back.</summary>
@@ -93,6 +98,13 @@ internal sealed class Judge(RecoveryStatus status)
             yield return string.Join('\n', [string.Join(' ', alike.Select(failure => failure.Problem)), .. advice.Except(given)]);
             given.UnionWith(advice);
         }
+    }
+
+    /// <summary>A rate limit also stops the commands that the requests would cause.</summary>
+    private IEnumerable<Recovery> FindLate()
+    {
+        var isRateLimited = Statuses.Values.Any(url => url.IsRateLimited);
+        return status.Recoveries.Where(recovery => recovery.IsLate && (!isRateLimited || recovery.Expectation?.Activity.IsLasting is true));
     }
 
     private string Summarize()

@@ -41,6 +41,9 @@ internal sealed record Observation(
     /// <summary>When the requests were paused, so that the application could show its own work; null if they were not.</summary>
     public TimeSpan? PausedAt { get; init; }
 
+    /// <summary>When the test itself did not run. Only <see cref="StallRules"/> takes that into account.</summary>
+    public Stalls Stalls { get; init; } = Stalls.None;
+
     /// <summary>From when no command is a request's; null without a pause.</summary>
     public TimeSpan? QuietFrom => PausedAt is null ? null : RequestPause.FindQuietStart(Requests, Options.MaxWait);
 
@@ -53,6 +56,8 @@ internal sealed record Observation(
     /// <summary>After a lasting fault, a rare command may only find its old connection broken when it is first due.</summary>
     public TimeSpan GetLimit(Expectation expected) =>
         BackWithin + (expected.Allowance * (Scenario.IsPermanent ? 2 : 1)) + GetRestartTime(expected);
+
+    public Observation WithoutStalls() => Stalls.RemoveFrom(this);
 
     public bool Had(ProxyMode mode) => Modes.Any(step => step.Mode == mode);
 

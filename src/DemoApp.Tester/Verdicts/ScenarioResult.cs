@@ -49,6 +49,9 @@ internal sealed record ScenarioResult(Scenario Scenario, Observation? Seen)
     /// <summary>For how long the test's own process did not run; zero if that was too short to matter.</summary>
     public TimeSpan Stalled { get; init; }
 
+    /// <summary>Whether one of <see cref="Gaps"/> is a missed limit that a stall can account for.</summary>
+    public bool IsUnjudgedForStall { get; init; }
+
     public Verdict Verdict => this switch
     {
         { Failures: [_, ..] } => Verdict.Failed,

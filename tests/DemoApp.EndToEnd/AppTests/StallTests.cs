@@ -3,7 +3,7 @@ using Xunit;
 
 namespace DemoApp.EndToEnd.AppTests;
 
-/// <summary>Suspends <c>demoapp test</c> during a fault, while it tests a sound service.</summary>
+/// <summary>Suspends <c>demoapp test</c> during a fault.</summary>
 [Collection(typeof(DefaultLimits))]
 [FullTier("It needs a machine that stalls only when the test says so.")]
 public sealed class StallTests(SideBySide runs)
@@ -12,13 +12,26 @@ public sealed class StallTests(SideBySide runs)
 
     [Fact]
     [NeedsRun("stalls-always")]
-    public async Task Failure_DuringAStall_NamesTheStall()
+    public async Task SoundService_ThatWaitsThroughAStall_IsNotJudged()
     {
         var run = await runs["stalls-always"];
 
-        Assert.True(run.Answer.ExitCode == 1, run.Text);
-        Assert.Matches(@"(?s)FAIL  outage .*The test itself stalled for \d", run.Text);
+        Assert.True(run.Answer.ExitCode == 2, run.Text);
+        Assert.Matches(@"NOT JUDGED  outage .*\n +A request took longer than 2.0 s.*\n +The test itself stalled for \d", run.Text);
         Assert.True(run.StalledSeconds >= 2.9, run.Text);
+    }
+
+    /// <summary>The stall takes up most of Redis's silence, so the wait exceeds the limit only if the fault goes on after it.</summary>
+    [Theory]
+    [InlineData("page", "A request")]
+    [InlineData("loop", "A command")]
+    [NeedsRun("untimed-{0}")]
+    public async Task Service_WithoutATimeout_FailsDespiteAStall(string shape, string caller)
+    {
+        var run = await runs[$"untimed-{shape}"];
+
+        Assert.True(run.Answer.ExitCode == 1, run.Text);
+        Assert.Matches($"(?s)FAIL  outage .*{caller} took longer than 2.0 s.*which does not account for this failure", run.Text);
     }
 
     [Fact]
@@ -32,8 +45,15 @@ public sealed class StallTests(SideBySide runs)
 
     internal static string[] GetArguments(string row, AppTestCommand test, string folder)
     {
+        var python = CondaTools.Find("python3");
         var service = Path.Combine(Repository.Root, "examples", "python", "orders.py");
-        string[] arguments = ["-X", "POST", "--url", test.Url, "--scenario", "outage", "--", CondaTools.Find("python3"), service];
+        var untimed = Path.Combine(Repository.Root, "tests", "DemoApp.EndToEnd", "AppTests", "untimed.py");
+        string[] arguments = row switch
+        {
+            "untimed-loop" => ["--scenario", "outage", "--", python, untimed, "loop"],
+            "untimed-page" => ["--url", test.Url, "--scenario", "outage", "--", python, untimed, "page"],
+            _ => ["-X", "POST", "--url", test.Url, "--scenario", "outage", "--", python, service],
+        };
         if (row is "stalls-once" && Interlocked.Exchange(ref hasStalled, true))
         {
             return arguments;
