@@ -68,7 +68,9 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
             var missing = status.Recoveries.FirstOrDefault(recovery => recovery.After is null && !status.IsExplainedByBacklog(recovery));
             if (missing is null)
             {
-                return status.NeedsPause ? Watch.StillWatching : null;
+                // A pool may stay smaller in a new process. The scenario reports that, so it does not stop the test here.
+                var awaitsReaders = !status.AreReadersBack && Now - servedAt < earlier.StartupTime + (Watch.MaxRounds * Options.Learn);
+                return status.NeedsPause || awaitsReaders ? Watch.StillWatching : null;
             }
             return $"After its restart, {missing.Url?.Url ?? missing.Expectation!.Name} does not work yet as it did before.";
         }

@@ -65,7 +65,11 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
 
         var beganAt = Now;
         var (returnedAt, failover, checkDuring) = await PlayAsync(scenario, stalls, ct);
-        var observer = new Observer(lab, application, scenario, baseline, beganAt, returnedAt) { Failover = failover, StallMonitor = stalls };
+        var observer = new Observer(lab, application, scenario, baseline, beganAt, returnedAt)
+        {
+            Failover = failover,
+            StallMonitor = stalls,
+        };
         var seen = await observer.WatchAsync(status => new Judge(status).IsComplete, ct);
         seen = seen with { HasLostProcess = processes.Count > 0 && !processes.IsSubsetOf(application.Process!.FindFamily()) };
         if (seen.ExitCode is not null)

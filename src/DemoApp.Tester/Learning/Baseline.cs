@@ -110,6 +110,7 @@ internal sealed record Baseline(IReadOnlyList<Expectation> Expectations, IReadOn
                 IsPrefix = true,
                 Except = [],
                 Count = byWord.Sum(expected => expected.Count),
+                Readers = Readers.Join([.. byWord.Select(expected => expected.Readers)]),
                 Interval = byWord.Max(expected => expected.Interval),
                 IsPrompted = byWord.Any(expected => expected.IsPrompted),
             });

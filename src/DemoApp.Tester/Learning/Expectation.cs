@@ -45,6 +45,12 @@ internal sealed record Expectation(Activity Activity, bool IsPrefix = false)
     /// <summary>Whether this worker found its queue empty in the watch, so that <see cref="Interval"/> includes its sleep.</summary>
     public bool WasIdle { get; init; }
 
+    /// <summary>How many workers this one stands for.</summary>
+    public Readers Readers { get; init; } = Readers.One;
+
+    /// <summary>Whether it waits for its jobs in Redis, and does not poll.</summary>
+    public bool Blocks => BlocksFor >= MinBlock;
+
     public bool IsWorker => IsOwn && Queues is not [];
 
     public ActivityKind Kind => Activity.Kind;
@@ -96,6 +102,11 @@ internal sealed record Expectation(Activity Activity, bool IsPrefix = false)
     /// <summary>Whether the exchange is this work, or takes jobs from the same queue in another way.</summary>
     public bool IsSameJob(Exchange exchange) =>
         Matches(exchange) || (exchange.IsFetch && exchange.Queues.Any(Queues.Contains) && HasSender(exchange));
+
+    /// <summary>
+    /// Whether the exchange counts towards <see cref="Readers"/>. A worker that blocks may use a second connection to take the job.
+    /// </summary>
+    public bool IsRead(Exchange exchange) => IsSameJob(exchange) && (!Blocks || exchange.BlocksFor is not null);
 
     /// <summary>Each <c>--worker</c> must fetch and subscribe again itself, but any of them may get the jobs.</summary>
     /// <param name="worker">See <see cref="Activity.Worker"/>.</param>

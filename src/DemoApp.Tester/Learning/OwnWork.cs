@@ -99,7 +99,27 @@ internal sealed class OwnWork(
             // Several threads may find the queue empty one after the other before they all sleep.
             WasIdle = own is [.., var last] && last.SentAt - firstEmpty?.EndedAt >= Expectation.MinStreak,
         };
-        return new(worker, own, now - fetches.Max(fetch => fetch.EndedAt ?? now));
+        var reads = fetches.FindAll(worker.IsRead);
+        var readers = Readers.Learn(worker, reads, from, quietFrom, now);
+        // A fault can bring staggered workers into step, and all then pause for as long as each one does.
+        worker = worker with { Readers = readers, Interval = new[] { worker.Interval, readers.Interval }.Max() };
+        return new(worker, own, now - fetches.Max(fetch => fetch.EndedAt ?? now), MayHaveMoreReaders(worker, reads));
+    }
+
+    /// <summary>Workers that are busy or asleep show their number only after a while.</summary>
+    private bool MayHaveMoreReaders(Expectation worker, List<Exchange> reads)
+    {
+        if (worker.Readers.WaitAtOnce && !worker.TookJobs)
+        {
+            return false;
+        }
+        if (worker is { Blocks: true, Readers.WaitAtOnce: false } && (worker.Readers.Count > 1 || reads.Exists(IsAboutToBlock)))
+        {
+            return true;
+        }
+        return reads.Where(read => read.LastedUntil(from)).DistinctBy(read => read.Connection).Count() > worker.Readers.Count;
+
+        bool IsAboutToBlock(Exchange read) => read.IsOpen && now - read.SentAt < Expectation.MinBlock;
     }
 
     private bool IsOwn(Exchange exchange) => steady.IsOwn(exchange, quietFrom);
@@ -116,11 +136,16 @@ internal sealed class OwnWork(
         {
             return fetches.Silence < maxSleep;
         }
-        if (fetches.Worker.WasIdle || fetches.Worker.BlocksFor >= Expectation.MinBlock)
+        var hasTimeLeft = now - new[] { from, quietFrom }.Max() < maxSleep;
+        if (fetches.MayHaveMoreReaders && hasTimeLeft)
+        {
+            return true;
+        }
+        if (fetches.Worker.WasIdle || fetches.Worker.Blocks)
         {
             return false;
         }
-        return fetches.Own[^1].IsEmpty || now - new[] { from, quietFrom }.Max() < maxSleep;
+        return fetches.Own[^1].IsEmpty || hasTimeLeft;
     }
 
     /// <summary>While a worker takes jobs, its commands also go on without requests, but only as long as the jobs last.</summary>
@@ -151,5 +176,5 @@ internal sealed class OwnWork(
 
     /// <param name="Own">Those that no request can have caused.</param>
     /// <param name="Silence">The time since the last one ended.</param>
-    private sealed record Fetches(Expectation Worker, List<Exchange> Own, TimeSpan Silence);
+    private sealed record Fetches(Expectation Worker, List<Exchange> Own, TimeSpan Silence, bool MayHaveMoreReaders);
 }

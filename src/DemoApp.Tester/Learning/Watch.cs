@@ -18,7 +18,7 @@ internal sealed class Watch(AppTestOptions options, TimeSpan servedAt, string se
         "It has no lasting subscription, no blocking read, and no command that it sends steadily. Give it work, or a --url.";
 
     /// <summary>An application that keeps doing new things is watched for this many times <c>--learn</c>.</summary>
-    private const int MaxRounds = 4;
+    public const int MaxRounds = 4;
 
     /// <summary>A steady command looks ended during a hiccup, so what was learned must stay the same for this long.</summary>
     private static readonly TimeSpan MinStableTime = TimeSpan.FromSeconds(0.5);

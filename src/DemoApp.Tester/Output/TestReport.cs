@@ -98,9 +98,17 @@ internal sealed class TestReport(AppTestOptions options, DateTimeOffset startedA
         return [.. baseline.Urls.Select(Describe), .. starts, .. baseline.Workers.Select(Describe).Distinct(), .. lists];
     }
 
-    private static string Describe(Expectation worker) => worker.BlocksFor >= Expectation.MinBlock
-        ? $"has a worker that waits in {worker.Name}"
-        : $"has a worker that polls with {worker.Name}, at most {Wording.Format(worker.Interval)} apart";
+    private static string Describe(Expectation worker)
+    {
+        if (worker.Readers is { Count: > 1, WaitAtOnce: true })
+        {
+            return $"has {worker.Readers.Count} workers that wait in {worker.Name}";
+        }
+        var connections = worker.Readers.Count > 1 ? $", on {worker.Readers.Count} connections" : "";
+        return worker.Blocks
+            ? $"has a worker that waits in {worker.Name}{connections}"
+            : $"has a worker that polls with {worker.Name}, at most {Wording.Format(worker.Interval)} apart{connections}";
+    }
 
     private static string Describe(IGrouping<string, Activity> command) =>
         command.Count() == 1 ? $"{command.First()}" : $"{command.First()} and {Wording.Count(command.Count() - 1, "other key")}";

@@ -39,6 +39,14 @@ internal sealed class Judge(RecoveryStatus status)
 
     private Advice Advice => field ??= new(seen);
 
+    /// <summary>A worker that is late itself has failed already, so its number adds nothing.</summary>
+    private IEnumerable<ReaderRules> LateReaders => status.Readers.Where(queue => queue.Recovery.IsLate
+        && !status.Recoveries.Any(recovery => recovery.Expectation == queue.Recovery.Expectation && recovery.IsLate));
+
+    /// <summary>The requests pause only when all else is back, and without that pause the number may be too low.</summary>
+    private IEnumerable<string> DoubtfulReaders =>
+        LateReaders.Where(queue => !queue.IsProof && !queue.NeedsPause).Select(queue => queue.DescribeDoubt()).Distinct();
+
     private IEnumerable<string> Costs =>
         Writes.Select(writes => writes.FindLost()).Concat(Statuses.Values.Select(url => url.FindUnserved())).OfType<string>();
 
@@ -47,7 +55,11 @@ internal sealed class Judge(RecoveryStatus status)
         var isExplained = FindLate().ToLookup(status.IsExplainedByBacklog);
         var late = isExplained[false].ToList();
         var worker = FindStoppedWorker(late);
-        string?[] jobs = [worker is null ? Jobs.DescribeBacklog() : null, Jobs.DescribeUndelivered(), DescribeMissingWorker()];
+        string?[] jobs =
+        [
+            worker is null && !LateReaders.Any() ? DescribeUncounted() : null, worker is null ? Jobs.DescribeBacklog() : null,
+            Jobs.DescribeUndelivered(), DescribeMissingWorker(),
+        ];
         return new(seen.Scenario, seen)
         {
             Summary = Summarize(),
@@ -55,7 +67,7 @@ internal sealed class Judge(RecoveryStatus status)
             Recoveries = status.Recoveries,
             Failures = [.. JoinByAdvice([.. FindFailures(late, worker)]), .. Costs],
             Details = worker is null || seen.ExitCode is not null ? [] : [.. DescribeWork(late).Select(failure => failure.Problem)],
-            Gaps = [.. new GapRules(seen).Find([.. isExplained[true]])],
+            Gaps = [.. new GapRules(seen).Find([.. isExplained[true]]), .. DoubtfulReaders],
             Remarks =
             [
                 .. Statuses.Values.Select(url => url.Describe()), .. Writes.SelectMany(writes => writes.FindRemarks()),
@@ -88,6 +100,10 @@ internal sealed class Judge(RecoveryStatus status)
             && Rhythm.FindPauses(duringCheck.FindSignsOfLife(recovery.Expectation)).Any(pause => pause.Length > recovery.Limit);
     }
 
+    /// <summary>Says which queues have lost a reader during <c>--check</c>. That is no failure, because it may be busy.</summary>
+    public IEnumerable<string> FindMissingReaders() =>
+        LateReaders.Where(queue => queue.Recovery.After is null).Select(queue => queue.DescribeDoubt()).Distinct();
+
     /// <summary>Problems with the same advice share an entry. The advice follows on lines of its own, and no line is repeated.</summary>
     private static IEnumerable<string> JoinByAdvice(List<(string Problem, string? Advice)> failures)
     {
@@ -113,9 +129,33 @@ internal sealed class Judge(RecoveryStatus status)
         {
             return $"longest wait {Waits.Describe()}, exited";
         }
-        var back = status.BackAfter is { } after ? $"back after {Format(after)}" : $"not back after {Format(seen.Now - seen.ReturnedAt)}";
         var election = seen.Failover is { } failover ? $"new master after {Format(failover.SwitchedAt - failover.CausedAt)}, then " : "";
-        return $"longest wait {Waits.Describe()}, {election}{back}";
+        return $"longest wait {Waits.Describe()}, {election}{DescribeReturn()}";
+    }
+
+    private string DescribeReturn()
+    {
+        if (status.BackAfter is not { } after)
+        {
+            return $"not back after {Format(seen.Now - seen.ReturnedAt)}";
+        }
+        if (!status.AreReadersBack)
+        {
+            return $"partly back after {Format(after)}";
+        }
+        return $"back after {Format(status.Readers.Select(queue => queue.Recovery.After!.Value).Append(after).Max())}";
+    }
+
+    /// <summary>Only reads that wait at once prove the number of workers, so the verdict says what it covers without them.</summary>
+    private string? DescribeUncounted()
+    {
+        var names = seen.Baseline.Workers.Where(worker => !worker.Readers.WaitAtOnce).Select(worker => worker.Name).Distinct().ToList();
+        if (names is [] || seen.ExitCode is not null)
+        {
+            return null;
+        }
+        return $"The test can count only the lasting connections that send {Join(names, MaxNamed)}, not the workers behind them.\n"
+            + "If workers share a connection, or connect for each read, start each with its own --worker.";
     }
 
     /// <summary>A web process may be tested without its worker on purpose, so this is only a remark.</summary>
@@ -147,6 +187,10 @@ internal sealed class Judge(RecoveryStatus status)
         foreach (var failure in worker is null ? DescribeWork(late) : [(DescribeWorker(worker), Advice.ForWorker(worker))])
         {
             yield return failure;
+        }
+        foreach (var queue in LateReaders.Where(queue => queue.IsProof))
+        {
+            yield return (queue.Describe(), Advice.ForWorker(queue.Recovery));
         }
     }
 

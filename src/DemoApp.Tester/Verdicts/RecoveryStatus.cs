@@ -29,9 +29,16 @@ internal sealed class RecoveryStatus
                 recoveries.Add(new(null, expected, backAt - seen.ReturnedAt, seen.GetLimit(expected)));
             }
         }
+        var workers = recoveries.Where(recovery => recovery is { Expectation.IsWorker: true, After: not null });
+        Readers = [.. workers.Select(recovery => new ReaderRules(seen, recovery.Expectation!, rules)).Where(queue => queue.Needed > 1)];
     }
 
     public Observation Seen { get; }
+
+    /// <summary>The queues that several workers read, and at least one of them reads again.</summary>
+    public IReadOnlyList<ReaderRules> Readers { get; }
+
+    public bool AreReadersBack => Readers.All(queue => queue.Recovery.After is not null);
 
     /// <summary>Leaves out the work for which only a pause in the requests can tell.</summary>
     public IReadOnlyList<Recovery> Recoveries => recoveries;
@@ -41,9 +48,9 @@ internal sealed class RecoveryStatus
         ? recoveries.Select(recovery => recovery.After).DefaultIfEmpty(TimeSpan.Zero).Max() : null;
 
     /// <summary>Whether all else is back, and the requests must now pause, because their commands hide a worker's.</summary>
-    public bool NeedsPause => HasUnprovenWork && BackAfter is not null;
+    public bool NeedsPause => (HasUnprovenWork || Readers.Any(queue => queue.NeedsPause)) && BackAfter is not null;
 
-    public bool IsBack => !HasUnprovenWork && BackAfter is not null;
+    public bool IsBack => !HasUnprovenWork && BackAfter is not null && AreReadersBack;
 
     /// <summary>Whether whatever is not back by now has missed its limit.</summary>
     public bool IsOverdue
@@ -54,7 +61,8 @@ internal sealed class RecoveryStatus
             var end = Seen.ReturnedAt + limits.Append(Seen.Options.MaxWait).Max();
             var ownRounds = Seen.Baseline.Expectations.Where(expected => expected.IsOwn).Select(expected => 2 * expected.ConfirmationTime);
             var pauseEnd = Seen.QuietFrom + ownRounds.DefaultIfEmpty().Max();
-            return !NeedsPause && Seen.Now >= new[] { end, pauseEnd, Seen.Failover?.DemotedAt }.Max() + WatchMargin;
+            var readersEnd = Readers.Where(queue => queue.Recovery.After is null).Max(queue => (TimeSpan?)queue.Deadline);
+            return !NeedsPause && Seen.Now >= new[] { end, pauseEnd, readersEnd, Seen.Failover?.DemotedAt }.Max() + WatchMargin;
         }
     }
 
@@ -74,7 +82,7 @@ internal sealed class RecoveryStatus
     private bool HasWorkedOff(Expectation worker, Expectation late)
     {
         var fetches = Seen.Exchanges.Where(exchange => exchange.IsForwarded && worker.IsSameJob(exchange)).ToList();
-        if (worker is { WasIdle: false, TookJobs: true } && !(worker.BlocksFor >= Expectation.MinBlock) && fetches.Exists(FoundNothing))
+        if (worker is { WasIdle: false, TookJobs: true, Blocks: false } && fetches.Exists(FoundNothing))
         {
             return true;
         }

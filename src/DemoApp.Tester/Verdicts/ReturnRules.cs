@@ -80,16 +80,11 @@ internal sealed class ReturnRules(Observation seen)
         var needed = Math.Max(1, expected.Count - CountUnsubscribed(expected));
         var subscriptions = sinceReturn
             .FindAll(exchange => exchange.Succeeded && expected.Matches(exchange) && !seen.IsOnOldMaster(exchange));
-        List<Exchange> complete = [];
-        foreach (var latest in subscriptions)
-        {
-            var open = subscriptions.Where(other => other.SentAt <= latest.SentAt && other.LastedUntil(latest.SentAt));
-            if (open.OrderByDescending(other => other.EndedAt ?? TimeSpan.MaxValue).ElementAtOrDefault(needed - 1) is { } firstToEnd)
-            {
-                complete.Add(latest with { EndedAt = firstToEnd.IsUnsubscribed ? null : firstToEnd.EndedAt });
-            }
-        }
-        return complete;
+        return
+        [
+            .. Concurrency.FindComplete(subscriptions, needed)
+                .Select(moment => moment.Latest with { EndedAt = moment.FirstToEnd.IsUnsubscribed ? null : moment.FirstToEnd.EndedAt }),
+        ];
     }
 
     private int CountUnsubscribed(Expectation expected) => seen.Exchanges.Count(exchange =>

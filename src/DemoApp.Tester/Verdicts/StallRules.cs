@@ -53,7 +53,7 @@ internal sealed class StallRules(Observation seen)
         string[] inRunTime = [.. withoutStalls.FindRelapses()];
         if (asMeasured is [] && inRunTime is [])
         {
-            return result;
+            return result with { Gaps = [.. result.Gaps, .. withoutStalls.FindMissingReaders()] };
         }
         if (asMeasured is [] || inRunTime is [])
         {

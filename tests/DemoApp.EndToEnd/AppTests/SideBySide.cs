@@ -50,6 +50,7 @@ public sealed class SideBySide : IAsyncDisposable
         Start<SentinelTests>("sentinel", SentinelTests.GetArguments);
         Start<FrameworkTests>("frameworks", FrameworkTests.GetArguments);
         Start<QueueTests>("queues", QueueTests.GetArguments);
+        Start<SharedQueueTests>("shared-queue", SharedQueueTests.GetArguments);
         Start<StallTests>("stalls", StallTests.GetArguments);
         Start<ShapeTests>("shapes", ShapeTests.GetArguments);
     }

@@ -80,6 +80,9 @@ internal sealed record GeneratedApp(int Seed, string Scenario, Fetch Fetch, bool
     /// <summary>Whether a timer writes a key twice a second, whatever becomes of the worker.</summary>
     public bool HasHeartbeat { get; init; }
 
+    /// <summary>How many sound workers read the same queue beside the one that may have the defect. They share its port.</summary>
+    public int Peers { get; init; }
+
     public bool IsSound => Defect == Defect.None || (IsDeclared && Defect == Defect.Exits);
 
     public bool Blocks => Fetch is Fetch.Blocking or Fetch.Stream;

@@ -52,9 +52,9 @@ public sealed class GeneratedAppTests
         }));
     }
 
-    private static bool IsWrong(GeneratedApp app, Verdict verdict) => verdict == (app.IsSound ? Verdict.Failed : Verdict.Passed);
+    internal static bool IsWrong(GeneratedApp app, Verdict verdict) => verdict == (app.IsSound ? Verdict.Failed : Verdict.Passed);
 
-    private static string Describe(GeneratedApp app, ScenarioResult result) =>
+    internal static string Describe(GeneratedApp app, ScenarioResult result) =>
         string.Join("\n  ", [$"{app}", $"{result.Verdict}: {result.Summary}", .. result.Failures, .. result.Details, .. result.Gaps]);
 
     private static async Task<List<ScenarioResult>> RunAsync(GeneratedApp app)

@@ -21,13 +21,17 @@ internal sealed class SimulatedApp : TimeProvider
     private readonly Queue<long> jobs;
     private readonly List<RequestSample> requests = [];
     private readonly List<(TimeSpan At, ProxyMode Mode)> modes = [];
-    private readonly Link web = new(), worker = new();
+    private readonly Link web = new();
     private bool isSubscribed, isCacheOff;
 
     public SimulatedApp(GeneratedApp app, IReadOnlyList<string> urls)
     {
         (this.app, random, jobs, Log) = (app, new(app.Seed), new(Enumerable.Repeat(NoToken, app.Backlog)), new(this));
-        Start(app.Shape == Shape.Queue ? Work() : []);
+        Start(app.Shape == Shape.Queue ? Work(new() { IsWorker = true }, app.Defect) : []);
+        for (var peer = 0; peer < app.Peers; peer++)
+        {
+            Start(Work(new() { IsWorker = true }, Defect.None).Prepend(Seconds(random.NextDouble())));
+        }
         Start(app.HasHeartbeat ? Beat() : []);
         Start(urls is [var url] ? SendRequests(url) : []);
     }
@@ -165,9 +169,9 @@ internal sealed class SimulatedApp : TimeProvider
         if (app.IsDeclared)
         {
             WorkerExits.Add(new(WorkerNumber, Now, 1, []));
-            Start(Work().Prepend(DeclaredWorker.RestartDelay));
+            Start(Work(new() { IsWorker = true }, app.Defect).Prepend(DeclaredWorker.RestartDelay));
         }
-        else if (!app.HasUrl)
+        else if (app is { HasUrl: false, Peers: 0 })
         {
             ExitCode = 1;
         }
@@ -186,10 +190,10 @@ internal sealed class SimulatedApp : TimeProvider
         }
     }
 
-    private Steps Work()
+    private Steps Work(Link worker, Defect defect)
     {
         yield return Seconds(app.StartDelay);
-        if (app.Defect == Defect.NeverStarts)
+        if (defect == Defect.NeverStarts)
         {
             Exit();
             yield break;
@@ -197,21 +201,21 @@ internal sealed class SimulatedApp : TimeProvider
         var hasFailed = false;
         while (true)
         {
-            foreach (var sleep in app.Fetch == Fetch.Subscription ? Listen() : TakeJob())
+            foreach (var sleep in app.Fetch == Fetch.Subscription ? Listen(worker) : TakeJob(worker))
             {
                 yield return sleep;
             }
             var showsDefect = app.Resends ? hasFailed && !worker.HasFailed : worker.HasFailed;
             hasFailed = worker.HasFailed;
-            if (showsDefect && app.Defect is Defect.Exits or Defect.Hangs)
+            if (showsDefect && defect is Defect.Exits or Defect.Hangs)
             {
-                if (app.Defect == Defect.Exits)
+                if (defect == Defect.Exits)
                 {
                     Exit();
                 }
                 yield break;
             }
-            if (showsDefect && app.Defect == Defect.PausesTooLong)
+            if (showsDefect && defect == Defect.PausesTooLong)
             {
                 yield return Seconds(app.Pause);
             }
@@ -219,7 +223,7 @@ internal sealed class SimulatedApp : TimeProvider
         }
     }
 
-    private Steps TakeJob()
+    private Steps TakeJob(Link worker)
     {
         var command = app.Blocks
             ? Write("LPOP", "jobs") with
@@ -252,7 +256,7 @@ internal sealed class SimulatedApp : TimeProvider
     }
 
     /// <summary>A PING with a timeout tells the subscriber of a dead connection within two seconds.</summary>
-    private Steps Listen()
+    private Steps Listen(Link worker)
     {
         var ping = new Exchange(new(ActivityKind.Housekeeping, "PING", ""), 0, 0, default);
         foreach (var sleep in Call(worker, ping, sent => sent))
@@ -287,7 +291,7 @@ internal sealed class SimulatedApp : TimeProvider
     private Steps Call(Link link, Exchange command, Func<Exchange, Exchange> run)
     {
         yield return Jitter();
-        command = command with { Activity = command.Activity with { Worker = link == worker ? WorkerNumber : 0 } };
+        command = command with { Activity = command.Activity with { Worker = link.IsWorker ? WorkerNumber : 0 } };
         if (link.OpenedAt is null)
         {
             (link.OpenedAt, link.Id) = (Now, Log.NextConnection());
@@ -316,6 +320,8 @@ internal sealed class SimulatedApp : TimeProvider
     /// <summary>A client's connection. After a failure, its next command opens a new one.</summary>
     private sealed class Link
     {
+        public bool IsWorker { get; init; }
+
         public int Id { get; set; }
 
         public TimeSpan? OpenedAt { get; set; }

@@ -1,0 +1,85 @@
+using DemoApp.Tester.Verdicts;
+using Xunit;
+
+namespace DemoApp.Tester.Tests.Generated;
+
+/// <summary>Several simulated workers read one queue through one port, and one of them may have a defect.</summary>
+public sealed class SharedQueueTests
+{
+    private static readonly GeneratedApp Idle = new(1, "node-failure", Fetch.Blocking, HasUrl: false, HasId: false, Defect.None)
+    {
+        Peers = 2,
+        Wait = 1,
+        JobTime = 0.01,
+        RetryDelay = 0.5,
+        Pause = 6,
+    };
+
+    [Theory]
+    [InlineData(Defect.Exits, false, "only 2 after it")]
+    [InlineData(Defect.Hangs, true, "only 2 after it")]
+    [InlineData(Defect.PausesTooLong, false, @"as many again only after 5\.\d s")]
+    internal void IdleWorker_ThatStaysAway_Fails(Defect defect, bool resends, string outcome)
+    {
+        var result = SimulatedTest.Run(Idle with { Defect = defect, Resends = resends });
+
+        Assert.Matches($"^3 workers waited in BLPOP jobs before the fault, and {outcome}", Assert.Single(result.Failures));
+    }
+
+    [Theory]
+    [InlineData(Fetch.Blocking, true, "3 workers waited in BLPOP jobs")]
+    [InlineData(Fetch.Polling, true, "3 connections sent LPOP jobs")]
+    [InlineData(Fetch.Polling, false, "3 connections sent LPOP jobs")]
+    internal void Worker_ThatMayBeBusyOrPooled_IsNotJudged(Fetch fetch, bool hasUrl, string before)
+    {
+        var result = SimulatedTest.Run(Idle with { Fetch = fetch, HasUrl = hasUrl, Defect = Defect.Exits });
+
+        Assert.Equal(Verdict.NotJudged, result.Verdict);
+        Assert.Matches($"^{before} before the fault, and only 2 after it.\nThe test cannot tell", Assert.Single(result.Gaps));
+        Assert.Contains("partly back", result.Summary, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(0.5, 0, true)]
+    [InlineData(0.8, 0, true)]
+    [InlineData(0.3, 5000, false)]
+    public void Workers_ThatAreBusy_AreCountedAndPass(double jobTime, int backlog, bool waitAtOnce)
+    {
+        var result = SimulatedTest.Run(Idle with { HasUrl = true, JobTime = jobTime, Backlog = backlog });
+
+        var readers = result.Seen!.Baseline.Workers.Single().Readers;
+        Assert.Equal((Verdict.Passed, 3, waitAtOnce), (result.Verdict, readers.Count, readers.WaitAtOnce));
+    }
+
+    [Theory]
+    [InlineData(Fetch.Blocking, false)]
+    [InlineData(Fetch.Polling, true)]
+    internal void Pass_SaysSo_IfTheNumberOfWorkersIsUnproven(Fetch fetch, bool saysSo)
+    {
+        var result = SimulatedTest.Run(Idle with { Fetch = fetch });
+
+        Assert.Equal(Verdict.Passed, result.Verdict);
+        Assert.Equal(saysSo, result.Remarks.Any(remark => remark.StartsWith("The test can count only", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public void Simulated_NoneWithADefectiveWorkerPasses_AndNoSoundOneFails()
+    {
+        var apps = Enumerable.Range(0, Seeds.Count(few: 150, many: 1000, "APPLICATIONS")).Select(GeneratedApp.CreateQueue)
+            .Where(app => app.Fetch != Fetch.Subscription).Select(app => app with { Peers = 1 + (app.Seed % 3) });
+
+        var runs = apps.Select(app => (App: app, Result: SimulatedTest.Run(app) with { Seen = null })).ToList();
+
+        foreach (var ((isSound, verdict), total) in runs.CountBy(run => (run.App.IsSound, run.Result.Verdict)).OrderBy(kind => kind.Key))
+        {
+            TestContext.Current.TestOutputHelper!.WriteLine($"{(isSound ? "sound" : "defective")}, {verdict}: {total}");
+        }
+        var wrong = runs.Where(run => GeneratedAppTests.IsWrong(run.App, run.Result.Verdict))
+            .Select(run => GeneratedAppTests.Describe(run.App, run.Result)).ToList();
+        Assert.True(wrong is [], $"{wrong.Count} are wrong:\n{string.Join('\n', wrong.Take(10))}");
+        var sound = runs.FindAll(run => run.App.IsSound);
+        var unjudged = sound.Where(run => run.Result.Verdict == Verdict.NotJudged)
+            .Select(run => GeneratedAppTests.Describe(run.App, run.Result)).ToList();
+        Assert.True(unjudged.Count <= sound.Count / 20, $"{unjudged.Count} are not judged:\n{string.Join('\n', unjudged.Take(10))}");
+    }
+}
