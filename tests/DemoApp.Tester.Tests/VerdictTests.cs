@@ -182,6 +182,25 @@ public sealed class VerdictTests
     }
 
     [Theory]
+    [InlineData("|.?", Verdict.Passed)]
+    [InlineData("|", Verdict.NotJudged)]
+    internal void DeclaredWorkers_OnTheSecondClustersOnePort_AreCounted(string second, Verdict verdict)
+    {
+        var worker = Jobs with { IsOwn = true, Queues = ["jobs"] };
+        var seen = Observe(null, (worker, "|.?"), (worker, second));
+        seen = seen with
+        {
+            Scenario = Scenario.All.Single(scenario => scenario.NeedsSecondCluster),
+            Baseline = new([CreateWorker(1), CreateWorker(2)], []),
+            Exchanges = [.. seen.Exchanges.Select((read, index) => read with { Cluster = 1, Connection = index })],
+        };
+
+        Assert.Equal(verdict, Decide(seen).Verdict);
+
+        Expectation CreateWorker(int number) => worker with { Activity = Jobs.Activity with { Worker = number } };
+    }
+
+    [Theory]
     [InlineData("+?....|+++", false, "In ioredis, use commandTimeout: 1000.")]
     [InlineData("+t?...|+++", false, "it gave up on Redis after about 1.0 s.")]
     [InlineData("+?....|+++", true, "Keep that short timeout off the connection that blocks in BLPOP.")]
