@@ -119,10 +119,9 @@ internal static partial class ClusterDiscovery
         entry = entry with { ContextNamespace = ReadContextNamespace(entry) };
         try
         {
-            if (await FindRivalRecAsync(entry, ct) is { } rival)
+            if (await FindNamespaceDoubtAsync(entry, ct) is { } doubt)
             {
-                errors.Add($"{Describe(entry)} uses namespace {rival.Namespace}, which has the RedisEnterpriseCluster {rival.Name}, "
-                    + $"but DemoApp's default is {entry.NamespaceOrDefault}. {DescribeNamespaceChoice(entry)}");
+                errors.Add($"{doubt} {DescribeNamespaceChoice(entry)}");
             }
             else if (entry.Discover == true)
             {
@@ -141,8 +140,9 @@ internal static partial class ClusterDiscovery
         return (entry, errors);
     }
 
-    /// <summary>Finds a rec that kubectl shows in the context's namespace while DemoApp, without being told to, would use another.</summary>
-    private static async Task<FoundRec?> FindRivalRecAsync(ClusterSettings entry, CancellationToken ct)
+    /// <summary>Says why the user may mean the context's namespace while DemoApp, without being told to, would use another.</summary>
+    /// <returns>Null if there is no such doubt.</returns>
+    private static async Task<string?> FindNamespaceDoubtAsync(ClusterSettings entry, CancellationToken ct)
     {
         if (entry is not { Kubernetes: true, Namespace: null, ContextNamespace: { } space and not ClusterSettings.DefaultNamespace })
         {
@@ -152,11 +152,23 @@ internal static partial class ClusterDiscovery
         try
         {
             var recs = await ListAsync(entry with { Namespace = space }, resources => resources.ListRecsAsync(ct), ct);
-            return recs.FirstOrDefault(rec => rec.Namespace == space);
+            if (recs.FirstOrDefault(rec => rec.Namespace == space) is not { } rival)
+            {
+                return null;
+            }
+
+            return $"{Describe(entry)} uses namespace {space}, which has the RedisEnterpriseCluster {rival.Name}, "
+                + $"but DemoApp's default is {entry.NamespaceOrDefault}.";
+        }
+        catch (ApiAnswerException e) when (e.Forbidden && space == "default")
+        {
+            // To kubectl this is the same as a context without a namespace, and tools write it although nobody has chosen it.
+            return null;
         }
         catch (ApiAnswerException e) when (e.Forbidden)
         {
-            return null;
+            return $"{Describe(entry)} uses namespace {space}, but DemoApp's default is {entry.NamespaceOrDefault}. It may not list the "
+                + $"RedisEnterpriseClusters in {space}, so it cannot tell which namespace you mean.";
         }
         catch (ApiAnswerException e) when (entry.Discover != true)
         {

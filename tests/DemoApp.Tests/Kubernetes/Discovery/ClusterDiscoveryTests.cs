@@ -122,13 +122,11 @@ public sealed class ClusterDiscoveryTests
     [InlineData("team", "team", true, false)]
     [InlineData("redis", null, true, false)]
     [InlineData("empty", null, true, false)]
-    [InlineData("forbidden", null, true, false)]
     public async Task ContextNamespace_WithARec_StopsTheStart_UnlessANamespaceIsSet(
         string contextNamespace, string? setting, bool discovers, bool stops)
     {
         await using var server = await FakeApiServer.StartAsync(http => http.Request.Path.Value!.Split('/')[^2..] switch
         {
-            ["forbidden", _] => FakeApiServer.RespondAsync(http, 403, "no"),
             [("team" or "redis") and var space, "redisenterpriseclusters"] =>
                 FakeApiServer.RespondAsync(http, 200, $$$"""{"items":[{"metadata":{"name":"rec","namespace":"{{{space}}}"}}]}"""),
             _ => FakeApiServer.RespondAsync(http, 200, """{"items":[]}"""),
@@ -141,6 +139,34 @@ public sealed class ClusterDiscoveryTests
             [entry with { Namespace = setting, Discover = discovers }], errors, TestContext.Current.CancellationToken);
 
         const string Error = "Context a uses namespace team, which has the RedisEnterpriseCluster rec, but DemoApp's default is redis. "
+            + "Choose with --Clusters:0:Namespace=team or --Clusters:0:Namespace=redis. "
+            + "With --context, --namespace sets it for all clusters.";
+        Assert.Equal(stops ? [Error] : [], errors);
+    }
+
+    [Theory]
+    [InlineData("team", null, true, true)]
+    [InlineData("team", null, false, true)]
+    [InlineData("team", "redis", true, false)]
+    [InlineData("default", null, true, false)]
+    public async Task ContextNamespace_ThatMayNotBeListed_StopsTheStart_UnlessANamespaceIsSet(
+        string contextNamespace, string? setting, bool discovers, bool stops)
+    {
+        await using var server = await FakeApiServer.StartAsync(http => http.Request.Path.Value!.Split('/')[^2..] switch
+        {
+            ["redis", "redisenterpriseclusters"] =>
+                FakeApiServer.RespondAsync(http, 200, """{"items":[{"metadata":{"name":"rec","namespace":"redis"}}]}"""),
+            _ => FakeApiServer.RespondAsync(http, 403, "no"),
+        });
+        server.WriteKubeconfig(space: contextNamespace);
+        var entry = Entries("0:Context=a", "0:Database=testdb", $"0:Kubeconfig={server.Config.Kubeconfig}")[0];
+
+        List<string> errors = [];
+        await ClusterDiscovery.CompleteAsync(
+            [entry with { Namespace = setting, Discover = discovers }], errors, TestContext.Current.CancellationToken);
+
+        const string Error = "Context a uses namespace team, but DemoApp's default is redis. It may not list the RedisEnterpriseClusters "
+            + "in team, so it cannot tell which namespace you mean. "
             + "Choose with --Clusters:0:Namespace=team or --Clusters:0:Namespace=redis. "
             + "With --context, --namespace sets it for all clusters.";
         Assert.Equal(stops ? [Error] : [], errors);
