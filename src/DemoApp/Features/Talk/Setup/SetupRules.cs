@@ -37,6 +37,10 @@ internal static class SetupRules
         {
             return null;
         }
+        if (cluster.Namespace is { } chosen)
+        {
+            return new(cluster.Name, "namespace", Warn, warning, $"Add -n {chosen} to your own kubectl commands.");
+        }
         return new(cluster.Name, "namespace", Warn, warning, $"To change it, set --namespace or {cluster.Section}:Namespace.");
     }
 

@@ -43,4 +43,14 @@ public sealed class SetupRulesTests
         Assert.Null(SetupRules.Namespace(settings));
         Assert.Equal(CheckStatus.Warn, SetupRules.Namespace(settings with { ContextNamespace = "other" })!.Status);
     }
+
+    [Theory]
+    [InlineData(null, "To change it, set --namespace or Clusters:0:Namespace.")]
+    [InlineData("redis", "Add -n redis to your own kubectl commands.")]
+    public void Namespace_AdvisesTheSetting_OnlyIfItIsNotSet(string? setting, string remedy)
+    {
+        var settings = new ClusterSettings("Clusters:0") { Name = "a", Namespace = setting, ContextNamespace = "other" };
+
+        Assert.Equal(remedy, SetupRules.Namespace(settings)!.Remedy);
+    }
 }
