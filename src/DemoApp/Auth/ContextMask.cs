@@ -6,8 +6,8 @@ using DemoApp.Platform.Targets;
 namespace DemoApp.Auth;
 
 /// <summary>
-/// Keeps the contexts of real clusters from visitors, because a context often names a cloud account or project. Kubectl lines occur in
-/// many fields and sentences, also in stored ones, so it works on a finished response.
+/// Keeps the <see cref="PrivateText"/> of real clusters from visitors. Kubectl lines and errors occur in many fields and sentences, also
+/// in stored ones, so it works on a finished response.
 /// </summary>
 internal sealed class ContextMask(Target target)
 {
@@ -15,8 +15,14 @@ internal sealed class ContextMask(Target target)
 
     public bool AppliesTo(ClaimsPrincipal? caller) => target.Kind == TargetKind.Clusters && caller?.IsPresenter() != true;
 
-    /// <param name="body">Text in UTF-8. Anything else has no kubectl line, and is returned as it is.</param>
-    public byte[] Apply(byte[] body) => body.AsSpan().IndexOf("kubectl --context "u8) < 0
-        ? body
-        : Encoding.UTF8.GetBytes(KubectlLines.MaskContexts(Encoding.UTF8.GetString(body), clusterNames));
+    /// <param name="body">Text in UTF-8. Anything else has no kubectl line and no quote, and is returned as it is.</param>
+    public byte[] Apply(byte[] body)
+    {
+        if (!PrivateText.MayBeIn(body))
+        {
+            return body;
+        }
+
+        return Encoding.UTF8.GetBytes(PrivateText.Mask(Encoding.UTF8.GetString(body), clusterNames));
+    }
 }

@@ -1,16 +1,21 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text;
+using System.Text.Encodings.Web;
 using System.Text.Json;
+using DemoApp.Auth;
 using DemoApp.Features.Reports.Storage;
 using DemoApp.Kubernetes;
 using DemoApp.Platform.Targets;
 using DemoApp.Tests.Auth.Access;
 using DemoApp.Tests.Features.Reports.Documents;
+using DemoApp.Tests.Kubernetes;
 using DemoApp.Tests.Running;
 using k8s;
 using k8s.Models;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.SignalR.Client;
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 
@@ -21,6 +26,11 @@ public sealed class VisitorPrivacyTests
 {
     private const string Account = "123456789012";
     private const string OtherPod = "payroll-export";
+
+    private const string Private = $"""[no-deletes] "{OtherPod}" needs <nil> \u0022 \"x\" for {Account}\""";
+    private const string Denial = $"admission webhook \"{OtherPod}.example\" denied the request: \n{Private}";
+
+    private static readonly Target NoClusters = Target.Bind(new ConfigurationBuilder().Build());
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
@@ -36,6 +46,76 @@ public sealed class VisitorPrivacyTests
     [InlineData("<td>kubectl --context a</td><td>b -n x</td>", "<td>kubectl --context a</td><td>b -n x</td>")]
     public void Mask_ReplacesPrivateContexts_AndNeverReachesIntoTheNextField(string text, string masked) =>
         Assert.Equal(masked, KubectlLines.MaskContexts(text, ["east"]));
+
+    [Theory]
+    [InlineData("Status", Denial, "a webhook or policy refused the request")]
+    [InlineData("Status", $"pods is forbidden: ValidatingAdmissionPolicy 'p' with binding 'b' denied request: {Private}",
+        "a webhook or policy refused the request")]
+    [InlineData("Status", $"Internal error occurred: failed calling webhook {Private}", "a webhook could not be called")]
+    [InlineData("Status", $"pods is forbidden: User \"a\" cannot list resource \"pods\" in API group \"\" at the cluster scope: {Private}",
+        "pods is forbidden: DemoApp's user cannot list resource \"pods\" in API group \"\" at the cluster scope")]
+    [InlineData("Error", Private, "an error of a proxy or a node")]
+    [InlineData(null, Private, "an error of a proxy or a node")]
+    public void Mask_LeavesOnlyWhoRefused_InEveryEncoding(string? kind, string message, string left)
+    {
+        var body = kind is null ? message : JsonSerializer.Serialize(new { kind, message });
+        var error = ApiErrorText.From(HttpStatusCode.Forbidden, body);
+        var relaxed = new JsonSerializerOptions { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+        Func<string, string>[] encodings =
+        [
+            text => text,
+            text => $"<td>{HtmlEncoder.Default.Encode(text)}</td><td>[1]</td>",
+            text => JsonSerializer.Serialize<string[]>([text, "next"]),
+            text => JsonSerializer.Serialize(JsonSerializer.Serialize<string[]>([text, "next"])),
+            text => JsonSerializer.Serialize(JsonSerializer.Serialize<string[]>([text, "next"], relaxed), relaxed),
+        ];
+
+        Assert.Contains(Account, error, StringComparison.Ordinal);
+        Assert.All(encodings, encode => Assert.Equal(encode($"{left}. Try again."), Mask(encode($"{error}. Try again."))));
+
+        // A watch shortens its error, which cuts off the end of the quote.
+        Assert.All(encodings, encode => Assert.Equal(encode(left), Mask(encode(error[..^5]))));
+    }
+
+    [Fact]
+    [CiTier]
+    public async Task Visitor_AfterAWebhooksRefusal_ReadsNoneOfItsWords()
+    {
+        await using var lab = new RunningApplication();
+        await lab.InitializeAsync();
+        using var api = new k8s.Kubernetes(KubernetesClientConfiguration.BuildConfigFromConfigFile(lab.Kubeconfig));
+        await using var webhook = await FakeApiServer.StartAsync(http => DenyPodDeletionsAsync(http, api));
+        await using var program = new RunningApplication(
+            [.. await DescribeAsRealAsync(lab), $"--Clusters:0:Kubeconfig={webhook.Config.Kubeconfig}", "--Clusters:0:Context=a"]);
+        await program.InitializeAsync();
+        using HttpClient visitor = program.Client(), presenter = program.Client(presenter: true);
+        await Until.SeenAsync("the pods", () => presenter.GetStringAsync("/api/v1/clusters/demo-clustera", Ct), IsHealthy);
+        var kill = new { kind = "killPods", cluster = "demo-clustera", pods = 1 };
+        using var started = await presenter.PostAsJsonAsync("/api/v1/operations", kill, Ct);
+        Assert.True(started.StatusCode == HttpStatusCode.Accepted, await started.Content.ReadAsStringAsync(Ct));
+        await Until.SeenAsync("the failure", () => ReadAsync(presenter, "/api/v1/timeline"), HasFailure);
+
+        string[] withError =
+        [
+            await ReadAsync(visitor, $"{started.Headers.Location}"), await ReadAsync(visitor, "/api/v1/live/stream?limit=1"),
+            await ReadHubAsync(program),
+
+            // Reports are made of the timeline, and a presenter passes them on.
+            await ReadAsync(presenter, "/api/v1/timeline"),
+        ];
+        List<string> read = [.. withError];
+        foreach (var row in AccessTable.Rows.Where(row => row is { Method: "GET", Pattern: not "/api/v1/live/stream" }))
+        {
+            read.Add(await ReadAsync(visitor, row.Address));
+        }
+
+        Assert.All(read, text => Assert.DoesNotMatch($"{Account}|{OtherPod}", text));
+        Assert.All(withError, text => Assert.Contains("a webhook or policy refused the request", text, StringComparison.Ordinal));
+        Assert.Contains(OtherPod, await ReadAsync(presenter, $"{started.Headers.Location}"), StringComparison.Ordinal);
+        Assert.Contains(OtherPod, await ReadAsync(presenter, "/api/v1/live/stream?limit=1"), StringComparison.Ordinal);
+
+        static bool HasFailure(string text) => text.Contains(" failed: ", StringComparison.Ordinal);
+    }
 
     [Fact]
     [CiTier]
@@ -73,8 +153,6 @@ public sealed class VisitorPrivacyTests
         Assert.Contains(Account, await ReadAsync(presenter, "/api/v1/live/stream?limit=1"), StringComparison.Ordinal);
         Assert.Empty(program.Errors);
 
-        static bool IsHealthy(string text) => text.Contains("\"health\":\"Healthy\"", StringComparison.Ordinal);
-
         static bool HasOperatorPod(string text) => text.Contains("redis-enterprise-operator-", StringComparison.Ordinal);
 
         static bool HasOtherPod(string text) => text.Contains(OtherPod, StringComparison.Ordinal);
@@ -103,6 +181,34 @@ public sealed class VisitorPrivacyTests
             Assert.Equal((path, isRedacted), (path, (await ReadAsync(visitor, path)).Contains(report.Id, StringComparison.Ordinal)));
             Assert.Contains(report.Id, await ReadAsync(presenter, path), StringComparison.Ordinal);
         }
+    }
+
+    private static bool IsHealthy(string text) => text.Contains("\"health\":\"Healthy\"", StringComparison.Ordinal);
+
+    private static string Mask(string text) => Encoding.UTF8.GetString(new ContextMask(NoClusters).Apply(Encoding.UTF8.GetBytes(text)));
+
+    /// <summary>The lab calls no webhook, so this plays one, and forwards every other request to the lab.</summary>
+    private static async Task DenyPodDeletionsAsync(HttpContext http, k8s.Kubernetes lab)
+    {
+        var (sent, ct) = (http.Request, http.RequestAborted);
+        if (HttpMethods.IsDelete(sent.Method) && sent.Path.Value!.Contains("/pods/", StringComparison.Ordinal))
+        {
+            await FakeApiServer.RespondAsync(http, 400, JsonSerializer.Serialize(new { kind = "Status", message = Denial }));
+            return;
+        }
+
+        using var request = new HttpRequestMessage(new(sent.Method), new Uri(lab.BaseUri, $"{sent.Path}{sent.QueryString}"));
+        request.Headers.TryAddWithoutValidation("Accept", $"{sent.Headers.Accept}");
+        if (sent.ContentType is { } type)
+        {
+            request.Content = new StreamContent(sent.Body) { Headers = { { "Content-Type", type } } };
+        }
+
+        await lab.Credentials.ProcessHttpRequestAsync(request, ct);
+        using var response = await lab.HttpClient.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, ct);
+        (http.Response.StatusCode, http.Response.ContentType) = ((int)response.StatusCode, "application/json");
+        await http.Response.Body.FlushAsync(ct);
+        await response.Content.CopyToAsync(http.Response.Body, ct);
     }
 
     private static async Task CreateOtherPodAsync(RunningApplication lab)

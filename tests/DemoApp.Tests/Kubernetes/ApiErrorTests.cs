@@ -10,7 +10,8 @@ namespace DemoApp.Tests.Kubernetes;
 /// <summary>An error is short, says what to do, and leaves the outcome open only if the request can have been processed.</summary>
 public sealed class ApiErrorTests
 {
-    private const string Webhook = """{"message":"Internal error occurred: failed calling webhook \"redb.redislabs\": no endpoints"}""";
+    private const string Webhook =
+        """{"kind":"Status","message":"Internal error occurred: failed calling webhook \"redb.redislabs\": no endpoints"}""";
     private const string SignIn = "it rejected the token or client certificate, which may have expired. "
         + "Run kubectl once to renew it, or sign in again";
 
@@ -20,9 +21,9 @@ public sealed class ApiErrorTests
 
     [Theory]
     [InlineData(500, Webhook, false)]
-    [InlineData(507, """{"message":"disk full: nothing was changed"}""", false)]
-    [InlineData(500, """{"message":"etcdserver: request timed out"}""", true)]
-    [InlineData(500, """{"message":"etcdserver: mvcc: database space exceeded"}""", true)]
+    [InlineData(507, """{"kind":"Status","message":"disk full: nothing was changed"}""", false)]
+    [InlineData(500, """{"kind":"Status","message":"etcdserver: request timed out"}""", true)]
+    [InlineData(500, """{"kind":"Status","message":"etcdserver: mvcc: database space exceeded"}""", true)]
     [InlineData(502, "<html>Bad Gateway</html>", true)]
     public async Task Patch_AfterA5xx_MayHaveTakenEffect_UnlessTheResponseRulesThatOut(int status, string body, bool isInDoubt)
     {
@@ -34,7 +35,8 @@ public sealed class ApiErrorTests
     [Fact]
     public async Task Refusal_DoesNotNameTheUser()
     {
-        const string Status = """{"message":"recs is forbidden: User \"arn:aws:iam::123456789012:user/anna\" cannot patch \"recs\""}""";
+        const string Status =
+            """{"kind":"Status","message":"recs is forbidden: User \"arn:aws:iam::123456789012:user/anna\" cannot patch \"recs\""}""";
         await using var server = await StartAsync(http => RespondAsync(http, 403, Status));
 
         Assert.Equal(
@@ -86,7 +88,7 @@ public sealed class ApiErrorTests
 
     [Theory]
     [InlineData("<!DOCTYPE html>", "an HTML page, probably from a proxy in front of the API server")]
-    [InlineData("upstream\nfailed", "upstream failed")]
+    [InlineData("upstream\nfailed", "an error of a proxy or a node [quoted: upstream failed")]
     public async Task Response_OfAProxy_BecomesOneShortLine(string start, string reason)
     {
         await using var server = await StartAsync(http => RespondAsync(http, 502, start + new string('.', 6000)));
@@ -94,7 +96,7 @@ public sealed class ApiErrorTests
         var message = (await PatchAsync(server.Config)).Message;
 
         Assert.StartsWith($"a's API server returned 502: {reason}", message, StringComparison.Ordinal);
-        Assert.InRange(message.Length, 0, 300);
+        Assert.InRange(message.Length, 0, 350);
     }
 
     [Fact]
@@ -106,7 +108,7 @@ public sealed class ApiErrorTests
         await using var server = await StartAsync(http =>
         {
             sent.Enqueue($"{http.Request.Headers.Authorization}");
-            return RespondAsync(http, 401, """{"message":"Unauthorized"}""");
+            return RespondAsync(http, 401, """{"kind":"Status","message":"Unauthorized"}""");
         });
         server.WriteKubeconfig(Oidc(Token));
 

@@ -97,7 +97,7 @@ public sealed class ConfigMapsTests : IAsyncLifetime
         {
             methods.Add(request.Method.Method);
             return await before(request.Method) is { } status
-                ? new(status) { Content = new StringContent("""{"message":"no"}""") }
+                ? new(status) { Content = new StringContent("""{"kind":"Status","message":"no"}""") }
                 : await base.SendAsync(request, cancellationToken);
         }
     }

@@ -35,6 +35,6 @@ public sealed class PortForwardTests
 
         var refusal = await Assert.ThrowsAsync<ApiAnswerException>(() => opening);
         File.Delete(kubeconfig);
-        Assert.Equal((message, isMissing), (refusal.Message, refusal.NotFound));
+        Assert.Equal((PrivateText.Quote("an error of a proxy or a node", message), isMissing), (refusal.Message, refusal.NotFound));
     }
 }
