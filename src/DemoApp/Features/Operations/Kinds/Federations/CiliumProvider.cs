@@ -16,6 +16,8 @@ internal sealed class CiliumProvider : IFederationProvider
 
     public string Name => "Cilium Cluster Mesh";
 
+    public bool IsMesh => true;
+
     public ImmutableArray<string> Plan(ClusterSnapshot cluster) =>
     [
         $"Creates the global Service {ClusterConfig.Federated} for the pods of {cluster.Service} in every cluster.",

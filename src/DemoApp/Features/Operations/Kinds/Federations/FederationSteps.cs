@@ -16,6 +16,12 @@ internal static class FederationSteps
     /// <summary>Marks a cluster whose federated service has only its own database, because no other one served.</summary>
     public static readonly StepFact<string> LocalOnly = new("localOnly");
 
+    /// <summary>Marks a cluster whose remote endpoints are only assumed, because its mesh does not list them.</summary>
+    public static readonly StepFact<string> PeerAssumed = new("peerAssumed");
+
+    /// <summary>Marks a cluster whose shop was served via the federated service while its own database was down.</summary>
+    public static readonly StepFact<string> PeerSeen = new("peerSeen");
+
     /// <summary>Waits for an endpoint in another cluster, because the local one alone is no failover.</summary>
     /// <param name="product">The product's name, for messages.</param>
     /// <param name="writes">The object that the product is expected to write.</param>
@@ -33,6 +39,17 @@ internal static class FederationSteps
             Check = (world, _) => CheckEndpoints(world.Cluster(cluster), world, product, writes),
         };
     }
+
+    /// <summary>Waits until another cluster serves a rerouted shop. Only that shows that a mesh links the clusters.</summary>
+    public static OperationStep WaitForPeer(string cluster, string product) =>
+        new(cluster, "peer-serves", $"{cluster}: another cluster serves via {ClusterConfig.Federated}")
+        {
+            Timeout = new(
+                Timeout,
+                $"the shop in {cluster} got no response via {ClusterConfig.Federated} within {Wording.Duration(Timeout)}, although "
+                    + $"another cluster's database serves. Check that {product} links the clusters"),
+            Check = (world, _) => CheckPeer(cluster, world),
+        };
 
     public static PlanLine NoPeerWarning(ClusterSnapshot cluster) => PlanLine.Warning(
         $"no other cluster's database is behind {ClusterConfig.Federated} in {cluster.Name}, so the shop there cannot fail over.");
@@ -128,7 +145,7 @@ internal static class FederationSteps
         var done = StepProgress.Done(string.Join(", ", ready.Select(endpoint => endpoint.Target ?? endpoint.Address)));
         if (cluster.HasFederatedPeer)
         {
-            return done;
+            return cluster.IsMeshed ? done with { Facts = PeerAssumed.Of(cluster.Name) } : done;
         }
 
         if (ImpactSummary.Left([cluster.Name], world).FirstOrDefault(other => !other.Endpoints.IsEmpty) is { } peer)
@@ -137,6 +154,24 @@ internal static class FederationSteps
         }
 
         return done with { Facts = LocalOnly.Of(cluster.Name) };
+    }
+
+    private static StepProgress CheckPeer(string cluster, ObservedState world)
+    {
+        if (world.Health(cluster) is not { IsDown: true, Talks: false })
+        {
+            return StepProgress.Skipped("not verified, because a response may come from the local database");
+        }
+        if (world.Route(cluster) is { Service: ClusterConfig.Federated, Answers: true })
+        {
+            return StepProgress.Seen with { Facts = PeerSeen.Of(cluster) };
+        }
+        if (ImpactSummary.Left([cluster], world).Length == 0)
+        {
+            return StepProgress.Skipped("not verified, because no other database serves");
+        }
+
+        return StepProgress.Waits("waiting for a response");
     }
 
     /// <param name="uidBefore">The uid of the federated Service when the step was planned; null if there was none.</param>

@@ -13,6 +13,9 @@ internal interface IFederationProvider
     /// <summary>The product's name in plans.</summary>
     string Name { get; }
 
+    /// <summary>Whether Kubernetes never lists the product's remote endpoints.</summary>
+    bool IsMesh => false;
+
     /// <summary>Returns the sentences that describe the effect, with the names of the given cluster.</summary>
     ImmutableArray<string> Plan(ClusterSnapshot cluster);
 

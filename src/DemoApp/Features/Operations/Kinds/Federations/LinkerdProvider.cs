@@ -17,6 +17,8 @@ internal sealed class LinkerdProvider : IFederationProvider
 
     public string Name => "Linkerd multicluster";
 
+    public bool IsMesh => true;
+
     public ImmutableArray<string> Plan(ClusterSnapshot cluster) =>
     [
         $"Labels the Service {cluster.Service} with {Label}={LabelValue} in every cluster.",
