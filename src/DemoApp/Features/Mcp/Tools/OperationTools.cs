@@ -35,7 +35,8 @@ internal sealed class OperationTools(OperationEngine engine)
 
     [McpServerTool(Name = "undo_operation", Title = "Undo an operation",
         ReadOnly = false, Destructive = true, Idempotent = false, OpenWorld = false)]
-    [Description("Starts the operation that reverses an earlier one, for example a repair after a break, and returns its id at once.")]
+    [Description("Starts the operation that reverses an earlier one, for example a repair after a break, and returns its id at once. "
+        + "If it asks for confirm, use start_operation.")]
     public async Task<OperationResponse> UndoAsync(
         [Description("The id of the operation to reverse.")] string id, ClaimsPrincipal user, CancellationToken ct) =>
         OperationResponse.From(await engine.StartAsync(engine.Inverse(id), ToCaller(user), null, ct, id));

@@ -12,7 +12,9 @@ internal sealed record BreakRisk(string Title, string Cluster, string Text, stri
     public string? Impact { get; init; }
 }
 
-/// <summary>Finds the risks of a failure. A request carries only one confirmation, so one refusal names all of them.</summary>
+/// <summary>
+/// Finds the risks of a failure or a cluster recovery. A request carries only one confirmation, so one refusal names all of them.
+/// </summary>
 internal static class BreakRisks
 {
     /// <summary>The risks of taking these clusters down.</summary>
@@ -27,6 +29,16 @@ internal static class BreakRisks
     /// <summary>The risks of deleting pods while the cluster keeps its quorum.</summary>
     public static IEnumerable<BreakRisk?> OfPodLoss(ClusterSnapshot cluster, ObservedState world) =>
         [DataLoss(cluster, DataSource.LostWithTheirPod(cluster), world), NeverAnswered(cluster, world)];
+
+    /// <summary>The risks of recovering clusters that have no quorum. They are down already, so only their data is at stake.</summary>
+    public static BreakRisk[] OfRecovery(ClusterSnapshot[] recovered, ObservedState world)
+    {
+        var losses = recovered.Select(cluster => DataLoss(cluster, DataSource.LostInOutage(cluster, recovered, world), world));
+        return [.. losses.OfType<BreakRisk>().Select(Explain)];
+
+        static BreakRisk Explain(BreakRisk loss) =>
+            loss with { Text = $"{loss.Cluster} has no quorum, and a reset recovers it by deleting its pods. {loss.Text}" };
+    }
 
     /// <returns>Null if there is no risk, or if <paramref name="typed"/> is the name that the last risk asks for.</returns>
     public static OperationRefusal? Unconfirmed(IEnumerable<BreakRisk?> candidates, string? typed)

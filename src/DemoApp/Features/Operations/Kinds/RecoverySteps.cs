@@ -19,7 +19,12 @@ internal static class RecoverySteps
         $"the operator in {cluster.Name} did not start the recovery within {Wording.Duration(OperatorTimeout)}. It may still do so later, "
             + $"unless you set spec.clusterRecovery back to false. See {NodeLoss.DescribeLine(cluster)}");
 
-    public static IEnumerable<OperationStep> Of(ClusterSnapshot cluster, ObservedState world)
+    /// <summary>Returns the risks of the recoveries that a reset would start, at once or when it has waited for the quorum.</summary>
+    public static BreakRisk[] Risks(ObservedState world) =>
+        BreakRisks.OfRecovery([.. world.Clusters.Where(cluster => MayRecover(cluster, world))], world);
+
+    /// <param name="isConfirmed">Whether a person has accepted that a recovery of this cluster loses data.</param>
+    public static IEnumerable<OperationStep> Of(ClusterSnapshot cluster, bool isConfirmed, ObservedState world)
     {
         var name = cluster.Name;
         var isLost = NodeLoss.IsLost(cluster, world);
@@ -33,7 +38,7 @@ internal static class RecoverySteps
             IsIdle = !isLost,
             IsConditional = NodeLoss.IsInGrace(cluster, world) || world.Breaking.Contains(name),
             Needs = AccessNeeds.PatchRec(cluster.Rec?.Name ?? name),
-            Act = (context, ct) => RecoverIfLostAsync(name, context, ct),
+            Act = (context, ct) => RecoverIfLostAsync(name, isConfirmed, context, ct),
 
             // The cluster stops counting as lost once the watch has seen the patch.
             Check = (now, wasPatched) =>
@@ -98,6 +103,12 @@ internal static class RecoverySteps
         cluster.Rec is { IsUp: false, IsStartingPods: false, SpecStatus: not "Invalid" } && !NodeLoss.IsInError(cluster)
         && !world.Answers(cluster.Name);
 
+    private static bool MayRecover(ClusterSnapshot cluster, ObservedState world)
+    {
+        var hasNoQuorum = NodeLoss.IsLost(cluster, world) || NodeLoss.IsInGrace(cluster, world);
+        return hasNoQuorum && BreakGuard.OfRecovery(cluster) is null;
+    }
+
     private static StepProgress CheckQuorum(ClusterSnapshot cluster, ObservedState world)
     {
         if (!NodeLoss.IsInGrace(cluster, world))
@@ -109,7 +120,7 @@ internal static class RecoverySteps
         return StepProgress.Goes($"{quorum.Ready} of {quorum.Size} pods ready");
     }
 
-    private static async Task<StepProgress> RecoverIfLostAsync(string name, StepContext context, CancellationToken ct)
+    private static async Task<StepProgress> RecoverIfLostAsync(string name, bool isConfirmed, StepContext context, CancellationToken ct)
     {
         var cluster = context.World.Cluster(name);
         if (!NodeLoss.IsLost(cluster, context.World))
@@ -119,6 +130,11 @@ internal static class RecoverySteps
         if (BreakGuard.OfRecovery(cluster) is { } refusal)
         {
             return StepProgress.Failed(refusal.Detail);
+        }
+        if (!isConfirmed && Risks(context.World).FirstOrDefault(found => found.Cluster == name) is { } risk)
+        {
+            var reason = $"{risk.Text} No pod was deleted. To go ahead, reset again, and confirm with its name (\"confirm\": \"{name}\")";
+            return StepProgress.Failed(reason) with { Facts = StepFacts.Blocked.Of(true) };
         }
         await context.Commands.Rec.RecoverAsync(ct);
         return StepProgress.Accepted;

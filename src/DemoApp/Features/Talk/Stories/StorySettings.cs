@@ -18,4 +18,11 @@ internal sealed record StorySettings(string Cluster, TimeSpan? Pause, bool Repea
 
     /// <summary>Returns the request that fails the shop over, by the federated service or in the client; null if neither exists.</summary>
     public OperationRequest? Away(ObservedState world) => FederateKind.Failovers(Cluster, world).FirstOrDefault();
+
+    /// <summary>Returns the story's reset. The confirmation at the start was about one cluster, so it covers no other one's data.</summary>
+    public ResetRequest Reset(ObservedState world)
+    {
+        var isCovered = RecoverySteps.Risks(world).All(risk => risk.Cluster == Break.Confirm);
+        return isCovered ? new(Break.Confirm) : ResetKind.Request;
+    }
 }
