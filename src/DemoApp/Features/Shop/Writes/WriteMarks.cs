@@ -54,15 +54,16 @@ internal static class WriteMarks
         return SumAsync(claim.Latest.Select(range => batch.SortedSetLengthAsync(key, range.First, range.Last)));
     }
 
-    private static async Task<long> FindOldestKeptAsync(IBatch batch, string id, Claim claim)
+    private static Task<long> FindOldestKeptAsync(IBatch batch, string id, Claim claim)
     {
         if (claim.Latest.IsEmpty)
         {
-            return 0;
+            return Task.FromResult(0L);
         }
-        var marks = await batch.SortedSetRangeByRankWithScoresAsync(ShopKeys.Writes(id, claim.Site), -Kept, -Kept);
-        return marks is [var oldest] ? (long)oldest.Score : 0;
+        return ToNumberAsync(batch.SortedSetRangeByRankAsync(ShopKeys.Writes(id, claim.Site), -Kept, -Kept));
     }
+
+    private static async Task<long> ToNumberAsync(Task<RedisValue[]> reading) => await reading is [var mark] ? (long)mark : 0;
 
     private static async Task<long> SumAsync(IEnumerable<Task<long>> counts) => (await Task.WhenAll(counts)).Sum();
 }
