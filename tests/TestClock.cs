@@ -20,6 +20,18 @@ internal sealed class TestClock(DateTimeOffset start) : TimeProvider
     /// <summary>Each read adds this much, so that every wait has a length. Such a step runs no timer.</summary>
     public TimeSpan StepPerRead { get; init; }
 
+    /// <summary>The number of timers that would wake the program periodically.</summary>
+    public int PeriodicTimers
+    {
+        get
+        {
+            lock (gate)
+            {
+                return scheduled.Count(timer => timer.IsPeriodic);
+            }
+        }
+    }
+
     public override TimeZoneInfo LocalTimeZone => TimeZoneInfo.Utc;
 
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;
@@ -75,6 +87,8 @@ internal sealed class TestClock(DateTimeOffset start) : TimeProvider
 
         public Action Callback => callback;
 
+        public bool IsPeriodic => interval > TimeSpan.Zero;
+
         public TimeSpan DueAt { get; private set; }
 
         public bool Change(TimeSpan dueTime, TimeSpan period)
@@ -102,7 +116,7 @@ internal sealed class TestClock(DateTimeOffset start) : TimeProvider
         public void ScheduleNextUnderLock()
         {
             clock.scheduled.Remove(this);
-            if (interval > TimeSpan.Zero)
+            if (IsPeriodic)
             {
                 DueAt += interval;
                 clock.scheduled.Add(this);

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Runtime.CompilerServices;
 using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Model;
@@ -27,6 +28,26 @@ public sealed class EmergencyStopTests
 
         await lab.UntilAsync("the end of the stop's record", () => records.Find("demoapp-stop") is null);
         Assert.Null(lab.Replica.Log.Stop);
+    }
+
+    [Fact]
+    public async Task Stop_ThatCannotBeWritten_IsRetriedOnlyUntilItIsKept()
+    {
+        await using var lab = await TestLab.StartAsync();
+        var (stop, isForbidden) = (lab.Replica.Get<EmergencyStop>(), false);
+        lab.Replica.Intercept = (_, request, _, send) => isForbidden && request.Method != HttpMethod.Get
+            ? Task.FromResult(new HttpResponseMessage(HttpStatusCode.Forbidden) { Content = new StringContent("forbidden") })
+            : send();
+
+        foreach (var reason in new[] { "the first reason", "a later reason" })
+        {
+            isForbidden = true;
+            Assert.False((await stop.SetAsync("presenter", reason, Ct)).Kept);
+            isForbidden = false;
+
+            await lab.UntilAsync("the stop's record", () => lab.Replica.Log.Stop is { Kept: true }, within: TimeSpan.FromSeconds(30));
+            await Until.SeenAsync("the end of the retries", () => lab.Clock.PeriodicTimers, timers => timers == 0);
+        }
     }
 
     /// <summary>Stalls the thread that the first call sends to the log, as a busy machine may, and lets the second call pass it.</summary>

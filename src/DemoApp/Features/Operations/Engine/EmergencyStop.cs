@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Threading.Channels;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Kubernetes;
@@ -26,6 +27,7 @@ internal sealed partial class EmergencyStop(
     private readonly RepeatedWrites writes = new();
     private readonly SemaphoreSlim one = new(1);
     private readonly Lock following = new();
+    private readonly Channel<bool> changes = Channel.CreateBounded<bool>(1);
     private DateTimeOffset? lifted;
     private DateTimeOffset? obeyed;
     private bool seen;
@@ -94,13 +96,23 @@ internal sealed partial class EmergencyStop(
         one.Dispose();
     }
 
-    /// <summary>One that could not be written is written once it can be. It is too urgent for a backoff.</summary>
     protected override async Task RunAsync(CancellationToken stoppingToken)
     {
-        using var timer = new PeriodicTimer(Again, Time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
+        while (!stoppingToken.IsCancellationRequested)
         {
-            await WriteAsync(stoppingToken);
+            await RetryUntilKeptAsync(stoppingToken);
+            await changes.Reader.ReadAsync(stoppingToken);
+        }
+    }
+
+    /// <summary>A stop that could not be written is written once it can be. It is too urgent for a backoff.</summary>
+    private async Task RetryUntilKeptAsync(CancellationToken ct)
+    {
+        using var timer = new PeriodicTimer(Again, Time);
+        while (log.Stop is { Kept: false })
+        {
+            await timer.WaitForNextTickAsync(ct);
+            await WriteAsync(ct);
         }
     }
 
@@ -170,6 +182,7 @@ internal sealed partial class EmergencyStop(
     /// <summary>Cancels once: what a person starts to heal goes on while the stop is written, or explained.</summary>
     private void OnStop()
     {
+        changes.Writer.TryWrite(true);
         if (log.Stop is { } stop && stop.Since != obeyed)
         {
             obeyed = stop.Since;
