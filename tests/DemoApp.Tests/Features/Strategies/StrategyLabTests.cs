@@ -1,10 +1,12 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Reports.Storage;
 using DemoApp.Features.Strategies;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
+using DemoApp.Tests.Features.Operations.FailureMatrix;
 using DemoApp.Tests.Running;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
@@ -48,5 +50,20 @@ public sealed class StrategyLabTests(RunningApplication program) : IClassFixture
         await Until.SeenAsync("a default client that waits longer", () => lab.View.Waits, waits =>
             waits is { Site: "demo-clusterb", Failover.Served: > 0, Shop.Served: 0 } && waits.Defaults.P50Ms > waits.Shop.P50Ms);
         Assert.Equal("demo-clusterb", (await own.Services.GetRequiredService<ReportShelf>().CurrentAsync(ct))?.Waits?.Site);
+    }
+
+    [Fact]
+    public async Task Comparison_OfAHealedOutage_Ends_AndLeavesNoTimer()
+    {
+        await using var lab = await TestLab.StartAsync(recordsRuns: true);
+        var (strategies, idleTimers) = (lab.Replica.Get<StrategyLab>(), lab.Clock.PeriodicTimers);
+
+        await lab.RunAsync(new BreakRequest([Scenario.B]));
+        await lab.RunAsync(new RepairRequest(Cluster: Scenario.B));
+        await lab.UntilHealthyAsync();
+        Assert.True(strategies.View.Running);
+
+        await lab.UntilAsync("the end of the comparison", () => !strategies.View.Running, within: TimeSpan.FromMinutes(2));
+        await Until.SeenAsync("the timers of an idle lab", () => lab.Clock.PeriodicTimers, timers => timers == idleTimers);
     }
 }
