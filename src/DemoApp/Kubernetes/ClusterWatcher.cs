@@ -23,6 +23,9 @@ internal sealed partial class ClusterWatcher(ClusterApi api, TimeProvider time, 
     private readonly ErrorBoundary boundary = new(logger);
     private readonly List<Task> sources = [];
     private ClusterReports reports = new();
+
+    /// <summary>The tables that the snapshot shows. They are older than those of the reports if building it has thrown.</summary>
+    private ClusterTables? builtFrom;
     private Task? recSearch;
     private volatile ClusterSnapshot current = ClusterSnapshot.Unseen(api.Config);
 
@@ -80,10 +83,12 @@ internal sealed partial class ClusterWatcher(ClusterApi api, TimeProvider time, 
     private void Apply(Report report)
     {
         var before = current;
-        var tablesBefore = reports.Tables;
         reports = report.Update(reports);
-        current = SnapshotBuilder.Build(before, config, reports);
-        if (reports.Tables != tablesBefore || !current.HasSameSyncState(before))
+        // Most reports only confirm that the server answers or that a watch is open.
+        var hasNewTables = reports.Tables != builtFrom;
+        current = hasNewTables ? SnapshotBuilder.Build(before, config, reports) : SnapshotBuilder.Refresh(before, config, reports);
+        builtFrom = reports.Tables;
+        if (hasNewTables || !current.HasSameSyncState(before))
         {
             changed(current);
         }

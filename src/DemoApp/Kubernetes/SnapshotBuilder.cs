@@ -17,13 +17,9 @@ internal static class SnapshotBuilder
         var tables = reports.Tables;
         var endpoints = ServiceEndpoints.Find(config.Service, tables.Slices, tables.Endpoints) ?? [];
         var readyEndpoints = endpoints.Where(endpoint => endpoint.Ready).ToArray();
-
-        // Changes come from the watch alone. The probe's table only keeps the rec's age current.
-        var recs = reports.Probe.Recs.HasSameObjects(tables.Recs) ? reports.Probe.Recs : tables.Recs;
-        return WithSyncState(before, config, reports) with
+        return Refresh(before, config, reports) with
         {
             Rec = tables.Recs.Find(config.Rec) is { } rec ? BuildRec(rec) : null,
-            RecTable = BuildTable(recs),
             Pods = BuildPods(tables.Pods),
             Endpoints = [.. readyEndpoints.Select(endpoint => endpoint.Address)],
             ReadyPods = [.. ToPodPorts(readyEndpoints)],
@@ -43,6 +39,15 @@ internal static class SnapshotBuilder
             Route = tables.Routes.IsServed ? ReadRoute(tables.Routes) : before.Route,
             Databases = BuildDatabases(config, tables),
         };
+    }
+
+    /// <summary>Updates only what can change without a table. That is the whole snapshot, if it was built from the same tables.</summary>
+    public static ClusterSnapshot Refresh(ClusterSnapshot before, ClusterConfig config, ClusterReports reports)
+    {
+        // Changes come from the watch alone. The probe's table only keeps the rec's age current.
+        var watched = reports.Tables.Recs;
+        var recs = reports.Probe.Recs.HasSameObjects(watched) ? reports.Probe.Recs : watched;
+        return WithSyncState(before, config, reports) with { RecTable = BuildTable(recs) };
     }
 
     private static ClusterSnapshot WithSyncState(ClusterSnapshot before, ClusterConfig config, ClusterReports reports)

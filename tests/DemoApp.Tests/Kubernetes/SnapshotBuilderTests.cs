@@ -79,6 +79,19 @@ public sealed class SnapshotBuilderTests
         Assert.Null(Assert.Single(SnapshotBuilder.Build(ClusterSnapshot.Unseen(config), config, new()).Databases).HasReplica);
     }
 
+    [Fact]
+    public void Refresh_AfterAFailedProbe_ShowsTheError_AndKeepsThePods()
+    {
+        var pods = Tables.Create<V1Pod>("""{"metadata":{"name":"a-0"}}""");
+        var reports = new ClusterReports { Probe = Reachable, Tables = new() { Pods = pods } };
+        var built = SnapshotBuilder.Build(ClusterSnapshot.Unseen(Config), Config, reports);
+
+        var refreshed = SnapshotBuilder.Refresh(built, Config, reports with { Probe = new() { Error = "refused" } });
+
+        Assert.Equal((false, "refused"), (refreshed.Connected, refreshed.Error));
+        Assert.Same(Assert.Single(built.Pods), Assert.Single(refreshed.Pods));
+    }
+
     private static ClusterSnapshot Build(ProbeStatus probe, params (ResourceQuery Query, WatchStatus Status)[] watches)
     {
         var reports = new ClusterReports { Probe = probe, Watches = watches.ToImmutableDictionary(watch => watch.Query, watch => watch.Status) };
