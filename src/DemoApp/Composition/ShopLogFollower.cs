@@ -16,8 +16,20 @@ internal sealed class ShopLogFollower(TestdbSites sites, LabControl lab, TimePro
 
     private static readonly TimeSpan SlowLatency = TimeSpan.FromMilliseconds(100);
 
-    protected override Task RunAsync(CancellationToken stoppingToken) =>
-        Task.WhenAll(sites.All.Select(site => RunLoopAsync(site.Config.Name, ct => FollowAsync(site, ct), stoppingToken)));
+    /// <summary>What each site's last lines said, and their timestamp.</summary>
+    private readonly Dictionary<TestdbSite, (SiteState State, long At)> logged = [];
+
+    protected override async Task RunAsync(CancellationToken stoppingToken)
+    {
+        using var timer = new PeriodicTimer(PollInterval, Time);
+        while (await timer.WaitForNextTickAsync(stoppingToken))
+        {
+            foreach (var site in sites.All)
+            {
+                Boundary.Run($"the shop's log in {site.Config.Name}", () => WriteIfDue(site));
+            }
+        }
+    }
 
     private static (string Level, string Text) Describe(TestdbHealth health) => health switch
     {
@@ -30,29 +42,38 @@ internal sealed class ShopLogFollower(TestdbSites sites, LabControl lab, TimePro
         $"route: ConfigMap {ClusterConfig.RouteMap} names '{route}', for which the shop has no address. "
         + $"It knows {string.Join(", ", site.Services)}, and keeps using {site.Route.Service}.";
 
-    private async Task FollowAsync(TestdbSite site, CancellationToken ct)
+    private void WriteIfDue(TestdbSite site)
     {
-        using var timer = new PeriodicTimer(PollInterval, Time);
-        var (last, loggedAt) = (default((string, TestdbStatus, string, string?)), Time.GetTimestamp());
-        while (await timer.WaitForNextTickAsync(ct))
+        var (health, refusedRoute) = (site.Health, site.RefusedRoute);
+        var (level, text) = Describe(health);
+        var state = new SiteState(health.Service, health.Status, level, refusedRoute);
+        if (health.Status == TestdbStatus.Unknown || !IsDue(site, state))
         {
-            var (health, refusedRoute) = (site.Health, site.RefusedRoute);
-            var (level, text) = Describe(health);
-            var state = (health.Service, health.Status, level, refusedRoute);
-            var hasProblem = level != "INFO" || refusedRoute is not null;
-            var isDue = state != last || (hasProblem && Time.GetElapsedTime(loggedAt) >= RepeatInterval);
-            if (isDue && health.Status != TestdbStatus.Unknown)
-            {
-                Write(site, level, text);
-                if (refusedRoute is not null)
-                {
-                    Write(site, "ERROR", DescribeRefusal(site, refusedRoute));
-                }
-                (last, loggedAt) = (state, Time.GetTimestamp());
-            }
+            return;
         }
+
+        Write(site, level, text);
+        if (refusedRoute is not null)
+        {
+            Write(site, "ERROR", DescribeRefusal(site, refusedRoute));
+        }
+        logged[site] = (state, Time.GetTimestamp());
+    }
+
+    private bool IsDue(TestdbSite site, SiteState state)
+    {
+        if (!logged.TryGetValue(site, out var last) || last.State != state)
+        {
+            return true;
+        }
+        return state.HasProblem && Time.GetElapsedTime(last.At) >= RepeatInterval;
     }
 
     private void Write(TestdbSite site, string level, string text) =>
         lab.WriteShopLog(site.Config.Name, $"{Time.GetUtcNow():s}Z {level} Redis {text}");
+
+    private readonly record struct SiteState(string Service, TestdbStatus Status, string Level, string? RefusedRoute)
+    {
+        public bool HasProblem => Level != "INFO" || RefusedRoute is not null;
+    }
 }
