@@ -5,6 +5,14 @@ resources:
 - quota.yaml
 - role.yaml
 patches:
+# A team's lab is idle most of the time. Compiling its code early and without profiles nearly halves its CPU time then, and costs up to a
+# fifth of the peak request rate. The runtime reads the threshold, 30 calls, as a hexadecimal number.
+- target:
+    kind: Deployment
+    name: demoapp
+  patch: |
+    - {op: add, path: /spec/template/spec/containers/0/env/-, value: {name: DOTNET_TieredPGO, value: "0"}}
+    - {op: add, path: /spec/template/spec/containers/0/env/-, value: {name: DOTNET_TC_CallCountThreshold, value: "1e"}}
 - target:
     kind: Namespace
   patch: |
