@@ -33,9 +33,13 @@ internal static class BrokenClusters
 
         string[] Describe(ClusterSnapshot cluster)
         {
+            if (refusedWrite?.Site == cluster.Name)
+            {
+                return Format(SetupRules.Write(refusedWrite, world));
+            }
             if (world.Health(cluster.Name) is not { IsDown: true })
             {
-                return refusedWrite?.Site == cluster.Name ? Format(SetupRules.Write(refusedWrite, world)) : [];
+                return [];
             }
             if (starting?.Contains(cluster.Name) == true)
             {

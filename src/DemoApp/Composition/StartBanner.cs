@@ -76,7 +76,7 @@ internal sealed record StartBanner(string Address, Target Target)
         }
     }
 
-    /// <summary>A replica and a read-only user answer every probe, so only a write shows that the shop will fail.</summary>
+    /// <summary>A replica and a read-only user answer PING, so only a write shows that the shop will fail.</summary>
     private static async Task TryWritesAsync(IServiceProvider services, CancellationToken ct)
     {
         var site = services.GetRequiredService<TestdbSites>().Home;
