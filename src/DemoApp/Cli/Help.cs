@@ -56,7 +56,7 @@ internal static class Help
         For a workshop, it writes a lab and a passcode for each team, and a sheet to
         hand out. DIR is then "workshop" by default. Teams keep their passcodes.
 
-          --teams N                 the number of teams; each gets a namespace demoapp-team-N
+          --teams N                 how many; each gets a namespace demoapp-team-N
           --image IMAGE             DemoApp's image, where the cluster can pull it
           --gateway NAMESPACE/NAME  a Gateway with HTTPS; without it, teams port-forward
           --domain DOMAIN           each team gets https://team-N.DOMAIN

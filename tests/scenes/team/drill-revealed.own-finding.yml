@@ -60,6 +60,11 @@
         - code: kubectl --context demo-clusterb -n redis exec demo-clusterb-0 -- rladmin recover all
         - button "Copy the command": Copy
         - status
+    - paragraph:
+      - text: If you lead this drill,
+      - link "sign in":
+        - /url: /admin/sign-in?page=drill
+      - text: to take a hint or give up.
 # drawn:
 #   A
 #   demo-clustera
