@@ -51,7 +51,8 @@ public sealed partial class TeamManifestsTests : IDisposable
 
         var port = new DemoApp.Lab.Hosting.LabOptions().KubernetesPort;
         var sheet = File.ReadAllText(Sheet);
-        Assert.Contains($"kubectl -n demoapp-team-2 port-forward deployment/demoapp 8080 {port} {port + 1}\n", sheet, StringComparison.Ordinal);
+        Assert.Contains(
+            $"kubectl -n demoapp-team-2 port-forward deployment/demoapp 8080 {port} {port + 1}\n", sheet, StringComparison.Ordinal);
         Assert.Contains("--role demoapp-port-forward", sheet, StringComparison.Ordinal);
     }
 

@@ -81,10 +81,12 @@ internal sealed partial class ReportShelf(
             return Shown(writer.BuildCurrent(page));
         }
 
-        var found = writer.Recent.FirstOrDefault(report => report.Id == id) ?? await ReadAsync(store.FindCachedAsync(id, cancellationToken));
+        var found = writer.Recent.FirstOrDefault(report => report.Id == id)
+            ?? await ReadAsync(store.FindCachedAsync(id, cancellationToken));
         if (found is not null && !MaySee(found.IsPrivate))
         {
-            const string Detail = "An earlier version recorded this report, so it may name contexts and other workloads. Sign in to read it.";
+            const string Detail =
+                "An earlier version recorded this report, so it may name contexts and other workloads. Sign in to read it.";
             throw new OperationRefusedException(new(StatusCodes.Status403Forbidden, "Report only for presenters", Detail));
         }
         return Shown(found);
