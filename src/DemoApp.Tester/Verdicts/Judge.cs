@@ -57,7 +57,8 @@ internal sealed class Judge(RecoveryStatus status)
         var worker = FindStoppedWorker(late);
         string?[] jobs =
         [
-            worker is null && !LateReaders.Any() ? DescribeUncounted() : null, worker is null ? Jobs.DescribeBacklog() : null,
+            worker is null && !LateReaders.Any() ? DescribeUncounted() : null,
+            worker is null ? Jobs.DescribeBacklog() : null,
             Jobs.DescribeUndelivered(), DescribeMissingWorker(),
         ];
         return new(seen.Scenario, seen)
