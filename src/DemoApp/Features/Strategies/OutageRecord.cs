@@ -54,32 +54,57 @@ internal sealed class OutageRecord(string site, DateTimeOffset since, bool canFa
 
     private OutageWait? Measure(string client)
     {
-        var (waits, served, late) = (new List<double>(), 0, 0);
-        foreach (var ((_, sentAt), result) in requests.Where(request => request.Key.Client == client))
+        var counted = requests
+            .Where(request => request.Key.Client == client)
+            .Select(request => Judge(request.Key.SentAt, request.Value))
+            .Where(request => request.Fate != Fate.Undecided)
+            .ToList();
+        if (StrategyRecord.At([.. counted.Select(request => request.Wait.TotalMilliseconds).Order()], 0.50) is not { } median)
         {
-            var maxWait = Until + Grace - sentAt;
-            var (wait, outcome) = result?.Wait <= maxWait ? result : new(maxWait, TestOutcome.Abandoned);
-            switch (outcome)
-            {
-                case TestOutcome.Error:
-                    break;
-                case TestOutcome.FailoverReply:
-                case TestOutcome.OwnReply when sentAt + wait + ProbeDelay <= Until:
-                    served++;
-                    break;
-                default:
-                    if (!HasReturned)
-                    {
-                        // It is not known yet how this one counts.
-                        continue;
-                    }
-                    late++;
-                    break;
-            }
-            waits.Add(wait.TotalMilliseconds);
+            return null;
         }
-        return StrategyRecord.At([.. waits.Order()], 0.50) is { } median ? new(waits.Count, served, median) { Late = late } : null;
+
+        return new(counted.Count, counted.Count(request => request.Fate == Fate.Served), median)
+        {
+            Late = counted.Count(request => request.Fate == Fate.Late),
+        };
+    }
+
+    /// <param name="result">Null while the request waits.</param>
+    private (Fate Fate, TimeSpan Wait) Judge(DateTimeOffset sentAt, Result? result)
+    {
+        var unanswered = HasReturned ? Fate.Late : Fate.Undecided;
+        var maxWait = Until + Grace - sentAt;
+        if (result is null || result.Wait > maxWait)
+        {
+            return (unanswered, maxWait);
+        }
+
+        var endedDuringOutage = sentAt + result.Wait + ProbeDelay <= Until;
+        var fate = result.Outcome switch
+        {
+            TestOutcome.Error => Fate.Failed,
+            TestOutcome.FailoverReply => Fate.Served,
+            TestOutcome.OwnReply when endedDuringOutage => Fate.Served,
+            _ => unanswered,
+        };
+        return (fate, result.Wait);
     }
 
     private sealed record Result(TimeSpan Wait, TestOutcome Outcome);
+
+    /// <summary>How a request counts in the figures.</summary>
+    private enum Fate
+    {
+        Failed,
+
+        /// <summary>It got a reply while the outage went on.</summary>
+        Served,
+
+        /// <summary>It waited until the database had returned.</summary>
+        Late,
+
+        /// <summary>It does not count yet, because the outage goes on.</summary>
+        Undecided,
+    }
 }

@@ -47,7 +47,7 @@ public sealed class UnattendedTests
         await lab.UntilAsync("a pause or a break", () => HasBroken() || lab.Replica.Log.Find(id)!.Status == OperationStatus.Paused);
         Assert.Equal(!pauses, HasBroken());
 
-        lab.Replica.Log.Change(id, view => StoryCommands.Obey(view, StoryCommand.Resume, lab.Clock.GetUtcNow()));
+        lab.Replica.Log.UpdateIfRunning(id, view => StoryCommands.Obey(view, StoryCommand.Resume, lab.Clock.GetUtcNow()));
         await lab.UntilAsync("the break", HasBroken);
 
         bool HasBroken() => lab.Replica.Log.Current.Any(view => view.Kind is BreakKind);

@@ -37,7 +37,7 @@ internal sealed class ReportLinkController(
 
     private async Task LinkAsync(Operation operation, string? report)
     {
-        log.Note(operation.Id, known => known with { Report = report });
+        log.Update(operation.Id, known => known with { Report = report });
         await store.SaveAsync(operation.Id);
     }
 

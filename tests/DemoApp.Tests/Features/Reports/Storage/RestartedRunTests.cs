@@ -47,7 +47,7 @@ public sealed class RestartedRunTests
     {
         await using var lab = await TestLab.StartAsync(recordsRuns: true);
         var id = await lab.StartStoryAsync(new(Scenario.A, Pause: "next"));
-        lab.Replica.Log.Note(id, story => story with { Report = "20260102-030405-demo-clustera" });
+        lab.Replica.Log.Update(id, story => story with { Report = "20260102-030405-demo-clustera" });
         await lab.Replica.Get<OperationStore>().SaveAsync(id);
 
         await lab.RestartAsync();
