@@ -53,6 +53,31 @@ public sealed class FirstAnswerTests
         }
     }
 
+    [Fact]
+    public async Task Watch_OnASilentDatabase_IsStartedAgainOnceItHasEnded_AndNotWhileItRuns()
+    {
+        var (probes, watches, silent) = (0, 0, new PingResult(TestdbStatus.Silent, null, null));
+        var pace = new OutageBackoff(TimeSpan.FromMilliseconds(1), TimeProvider.System);
+
+        var waiting = FirstAnswer.WaitAsync(PingAsync, _ => Task.CompletedTask, pace, Interval, TestContext.Current.CancellationToken);
+        await Until.EndedAsync("the first reply", waiting, () => (probes, watches));
+
+        Assert.Equal(2, watches);
+
+        // The first watch ends at once, and the second stays open.
+        async Task<PingResult> PingAsync(TimeSpan timeout, CancellationToken ct)
+        {
+            if (timeout == Interval)
+            {
+                probes++;
+                return probes < 10 ? silent : new(TestdbStatus.Serving, null, null);
+            }
+            watches++;
+            await Task.Delay(watches == 1 ? TimeSpan.Zero : Timeout.InfiniteTimeSpan, TimeProvider.System, ct);
+            return silent;
+        }
+    }
+
     private static async Task PlayAsync(int seed)
     {
         var (random, clock, connections) = (new Random(seed), new TestClock(), 0);
