@@ -60,7 +60,7 @@ public sealed class LabStartTests : IAsyncDisposable
         var started = StartAsync(TimeSpan.FromSeconds(12), "--Lab:Pace=0.05");
         var site = app.Services.GetRequiredService<TestdbSites>().Home;
         await Until.TrueAsync("the web server", () => app.Urls.Any(url => !url.EndsWith(":0", StringComparison.Ordinal)));
-        var call = site.CallAsync((_, route) => Task.FromResult(route.Service), Ct);
+        var call = site.CallAsync((_, attempt) => Task.FromResult(attempt.Route.Service), Ct);
         await started;
 
         Assert.Equal(TestdbRoute.Federated, await call);

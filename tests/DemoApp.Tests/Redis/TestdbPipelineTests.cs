@@ -101,7 +101,8 @@ public sealed class TestdbPipelineTests : IDisposable
         await using var shop = await StartGroupAsync(other);
         var silence = new TaskCompletionSource<string>();
 
-        var winner = await shop.Site.CallAsync((_, route) => route.Cluster == "site-a" ? silence.Task : Task.FromResult(route.Cluster), Ct);
+        var winner = await shop.Site.CallAsync(
+            (_, attempt) => attempt.Route.Cluster == "site-a" ? silence.Task : Task.FromResult(attempt.Route.Cluster), Ct);
 
         Assert.Equal(("site-b", "site-b"), (winner, shop.Site.ActiveCluster));
         Assert.Equal((1, 0, 1), CountAttempts(shop));
@@ -114,7 +115,10 @@ public sealed class TestdbPipelineTests : IDisposable
         await using var shop = await StartGroupAsync(other, ("Testdb:HedgeAfter", "00:00:05"), ("Testdb:Deadline", "00:00:04"));
 
         var winner = await shop.Site.CallAsync(
-            (_, route) => route.Cluster == "site-a" ? throw new ObjectDisposedException("connection") : Task.FromResult(route.Cluster), Ct);
+            (_, attempt) => attempt.Route.Cluster == "site-a"
+                ? throw new ObjectDisposedException("connection")
+                : Task.FromResult(attempt.Route.Cluster),
+            Ct);
 
         Assert.Equal("site-b", winner);
         Assert.Equal((1, 1, 0), CountAttempts(shop));
@@ -176,12 +180,12 @@ public sealed class TestdbPipelineTests : IDisposable
         using var other = new RedisServer();
         redis.Stop();
         await using var shop = await ShopHost.StartAsync(redis.Port, ("Clusters:0:Federated", $"127.0.0.1:{other.Port}"));
-        shop.Site.ExpectRoute();
+        shop.Site.Startup.ExpectRoute();
         await shop.UntilAsync(TestdbStatus.Refused);
 
-        var call = shop.Site.CallAsync((_, route) => Task.FromResult(route.Service), Ct);
+        var call = shop.Site.CallAsync((_, attempt) => Task.FromResult(attempt.Route.Service), Ct);
         Assert.Equal((false, TestdbStatus.Unknown), (call.IsCompleted, await shop.Site.SampleAsync(Ct)));
-        shop.Site.Follow(TestdbRoute.Federated);
+        shop.Site.DesiredRoute.TrySet(TestdbRoute.Federated);
 
         Assert.Equal(TestdbRoute.Federated, await call);
     }
@@ -193,11 +197,11 @@ public sealed class TestdbPipelineTests : IDisposable
     {
         redis.Stop();
         await using var shop = await ShopHost.StartAsync(redis.Port);
-        shop.Site.ExpectRoute();
+        shop.Site.Startup.ExpectRoute();
         await shop.UntilAsync(TestdbStatus.Refused);
 
         var call = shop.Site.CallAsync((database, _) => database.PingAsync(), Ct);
-        shop.Site.Follow(service);
+        shop.Site.DesiredRoute.TrySet(service);
 
         var outage = await Assert.ThrowsAsync<OutageException>(() => call.WaitAsync(TimeSpan.FromSeconds(8), Ct));
         Assert.Equal(FailureKind.NotReachable, outage.Kind);
@@ -212,7 +216,7 @@ public sealed class TestdbPipelineTests : IDisposable
     {
         var shop = await ShopHost.ServingAsync(
             redis.Port, [("Clusters:1:Testdb", $"127.0.0.1:{other.Port}"), .. settings]);
-        shop.Site.Follow(TestdbRoute.Group);
+        shop.Site.DesiredRoute.TrySet(TestdbRoute.Group);
         await shop.Monitor.UntilAsync(() => shop.Site is { Route.Service: TestdbRoute.Group, Health.Status: TestdbStatus.Serving });
         return shop;
     }

@@ -21,11 +21,11 @@ public sealed class ObservedStatesTests(RunningApplication program) : IClassFixt
         var states = ActivatorUtilities.CreateInstance<ObservedStates>(program.Services, sites);
         await Until.TrueAsync("the cluster", () => states.Current.IsSeen(Cluster));
 
-        sites.Home.ExpectRoute();
+        sites.Home.Startup.ExpectRoute();
         Assert.False(states.Current.IsSeen(Cluster));
 
         await sites.StartAsync(Ct);
-        sites.Home.Follow("group");
+        sites.Home.DesiredRoute.TrySet("group");
         var seen = await Until.SeenAsync("the route", () => states.Current, state => state.IsSeen(Cluster));
         await sites.StopAsync(Ct);
 

@@ -96,7 +96,7 @@ public abstract partial class RepeatedWritesTests(Func<Task<IShopDatabase>> star
         using var slow = new RoundTripCounter(redis.Port) { Latency = TimeSpan.FromMilliseconds(60) };
         await using var host = await ShopHost.ServingAsync(
             slow.Port, ("Testdb:HedgeAfter", "00:00:00.010"), ("Testdb:Deadline", "00:00:10"), ("Testdb:ProbeLimit", "00:00:10"));
-        host.Site.Follow(TestdbRoute.Group);
+        host.Site.DesiredRoute.TrySet(TestdbRoute.Group);
         await host.Monitor.UntilAsync(() => host.Site is { Route.Service: TestdbRoute.Group, Health.Status: TestdbStatus.Serving });
 
         var visits = 0;

@@ -40,10 +40,10 @@ public sealed class FirstLookTests
         var (clock, options) = (new TestClock(), new TestdbOptions { Sites = [new("a", "a:6379", "f:6379", null)] });
         var monitor = new TestdbMonitor(options, clock, NullLogger<TestdbMonitor>.Instance);
         await using var site = new TestdbSite(options.Sites[0], options, monitor, clock, NullLoggerFactory.Instance);
-        site.ExpectRoute();
+        site.Startup.ExpectRoute();
         monitor.Observe(site.Route, new(TestdbStatus.Refused, null, "connection refused"));
         clock.Advance(TimeSpan.FromSeconds(30));
-        site.StartRouteTimeout();
+        site.Startup.StartRouteTimeout();
 
         Assert.Equal(TestdbStatus.Unknown, FollowAfterNineSeconds());
         Assert.Equal(TestdbStatus.Unknown, FollowAfterNineSeconds());
@@ -52,7 +52,7 @@ public sealed class FirstLookTests
         TestdbStatus FollowAfterNineSeconds()
         {
             clock.Advance(TimeSpan.FromSeconds(9));
-            site.Follow(TestdbRoute.Federated);
+            site.DesiredRoute.TrySet(TestdbRoute.Federated);
             return site.Health.Status;
         }
     }

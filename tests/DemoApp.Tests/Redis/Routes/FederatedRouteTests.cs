@@ -25,7 +25,7 @@ public sealed class FederatedRouteTests : IDisposable
         using var service = new SpreadingService(one.Port, two.Port);
         await using var shop = await ShopHost.StartAsync(one.Port, ("Clusters:0:Federated", $"127.0.0.1:{service.Port}"));
         await shop.UntilAsync(TestdbStatus.Serving);
-        shop.Site.Follow(TestdbRoute.Federated);
+        shop.Site.DesiredRoute.TrySet(TestdbRoute.Federated);
         await shop.Monitor.UntilAsync(() => shop.Site is { Route.Service: TestdbRoute.Federated, Health.Status: TestdbStatus.Serving });
         var seen = new ConcurrentQueue<HttpStatusCode>();
         using var stop = new CancellationTokenSource();
@@ -93,7 +93,7 @@ public sealed class FederatedRouteTests : IDisposable
         using MisbehavingServer a = CreateServer(() => "a-1"), b = CreateServer(() => idOfB), proxy = CreateServer(() => idBehindProxy);
         await using var shop = await ShopHost.ServingAsync(
             a.Port, ("Clusters:1:Testdb", $"127.0.0.1:{b.Port}"), ("Clusters:0:Federated", $"127.0.0.1:{proxy.Port}"));
-        shop.Site.Follow(TestdbRoute.Federated);
+        shop.Site.DesiredRoute.TrySet(TestdbRoute.Federated);
         await Until.TrueAsync("the route", () => shop.Site.Route.Service == TestdbRoute.Federated);
         await RepliedByAsync("site-a");
 
@@ -108,7 +108,7 @@ public sealed class FederatedRouteTests : IDisposable
         Task RepliedByAsync(string? cluster) => Until.SeenAsync($"a reply by {cluster}", AskAsync, name => name == cluster);
 
         async Task<string?> AskAsync() =>
-            (await shop.Site.CallWithFactsAsync((database, _) => database.PingAsync(), isOrder: false, ct)).Facts.RepliedBy;
+            (await shop.Site.CallWithFactsAsync(CallKind.Request, (database, _) => database.PingAsync(), ct)).Facts.RepliedBy;
 
         static MisbehavingServer CreateServer(Func<string> id) => new(command =>
         {

@@ -45,10 +45,10 @@ public sealed class GroupRouteTests : IDisposable
         await using var shop = await StartAsync();
         own.Stop();
 
-        var route = await shop.Site.CallAsync(async (database, route) =>
+        var route = await shop.Site.CallAsync(async (database, attempt) =>
         {
             await database.PingAsync();
-            return route;
+            return attempt.Route;
         }, Ct);
 
         Assert.Equal(new TestdbRoute("site-a", TestdbRoute.Group, $"127.0.0.1:{other.Port}") { Cluster = "site-b" }, route);
@@ -177,7 +177,7 @@ public sealed class GroupRouteTests : IDisposable
     {
         var shop = await ShopHost.StartAsync(own.Port, [("Clusters:1:Testdb", $"127.0.0.1:{other.Port}"), .. settings]);
         await shop.UntilAsync(TestdbStatus.Serving);
-        Assert.True(shop.Site.Follow(TestdbRoute.Group));
+        Assert.True(shop.Site.DesiredRoute.TrySet(TestdbRoute.Group));
         await shop.Monitor.UntilAsync(() => shop.Site is { Route.Service: TestdbRoute.Group, Health.Status: TestdbStatus.Serving });
         return shop;
     }
@@ -185,10 +185,10 @@ public sealed class GroupRouteTests : IDisposable
     private static Task UntilAnsweredByAsync(ShopHost shop, int port) =>
         Until.TrueAsync($"a write that port {port} answers", async () => await WriteAsync(shop) == port);
 
-    private static Task<int> WriteAsync(ShopHost shop) => shop.Site.CallAsync(async (database, route) =>
+    private static Task<int> WriteAsync(ShopHost shop) => shop.Site.CallAsync(async (database, attempt) =>
     {
         await database.StringSetAsync("k", "v");
-        return PortOf(route.Endpoint);
+        return PortOf(attempt.Route.Endpoint);
     }, Ct);
 
     private static async Task RefreshAsync(ShopHost shop, ConcurrentQueue<(HttpStatusCode, int)> seen, CancellationToken stop)

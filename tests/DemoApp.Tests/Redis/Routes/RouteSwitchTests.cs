@@ -29,7 +29,7 @@ public sealed class RouteSwitchTests : IDisposable
 
         foreach (var service in new[] { TestdbRoute.Federated, TestdbRoute.Own, TestdbRoute.Federated })
         {
-            Assert.True(shop.Site.Follow(service));
+            Assert.True(shop.Site.DesiredRoute.TrySet(service));
             await shop.Monitor.UntilAsync(() => shop.Site.Route.Service == service);
             var before = seen.Count;
             await shop.Monitor.UntilAsync(() => seen.Count > before + 50);
@@ -48,7 +48,7 @@ public sealed class RouteSwitchTests : IDisposable
         await using var client = await ConnectionMultiplexer.ConnectAsync($"127.0.0.1:{own.Port},name=onlooker,allowAdmin=true");
         Assert.Contains(await NamesAsync(client), name => name == "demoapp-shop");
 
-        shop.Site.Follow(TestdbRoute.Federated);
+        shop.Site.DesiredRoute.TrySet(TestdbRoute.Federated);
 
         await Until.SeenAsync("a closed connection", () => NamesAsync(client), names => !names.Contains("demoapp-shop"));
     }
@@ -58,12 +58,12 @@ public sealed class RouteSwitchTests : IDisposable
     {
         await using var shop = await StartAsync();
 
-        Assert.False(shop.Site.Follow("testdb-typo"));
-        Assert.Equal("testdb-typo", shop.Site.RefusedRoute);
+        Assert.False(shop.Site.DesiredRoute.TrySet("testdb-typo"));
+        Assert.Equal("testdb-typo", shop.Site.DesiredRoute.Refused);
         Assert.Equal(TestdbRoute.Own, shop.Site.Route.Service);
 
-        Assert.True(shop.Site.Follow(TestdbRoute.Own));
-        Assert.Null(shop.Site.RefusedRoute);
+        Assert.True(shop.Site.DesiredRoute.TrySet(TestdbRoute.Own));
+        Assert.Null(shop.Site.DesiredRoute.Refused);
     }
 
     [Fact]
@@ -72,7 +72,7 @@ public sealed class RouteSwitchTests : IDisposable
         other.Stop();
         await using var shop = await StartAsync();
 
-        shop.Site.Follow(TestdbRoute.Federated);
+        shop.Site.DesiredRoute.TrySet(TestdbRoute.Federated);
         await shop.Monitor.UntilAsync(() => shop.Site.Route.Service == TestdbRoute.Federated);
 
         var (status, body, _) = await shop.GetAsync("/");
@@ -90,7 +90,7 @@ public sealed class RouteSwitchTests : IDisposable
         own.Freeze();
         await shop.UntilAsync(TestdbStatus.Silent);
 
-        shop.Site.Follow(TestdbRoute.Federated);
+        shop.Site.DesiredRoute.TrySet(TestdbRoute.Federated);
         await shop.Monitor.UntilAsync(() => shop.Site is { Route.Service: TestdbRoute.Federated, Health.Status: TestdbStatus.Serving });
 
         Assert.Equal(HttpStatusCode.OK, (await shop.GetAsync("/")).Status);
@@ -101,7 +101,7 @@ public sealed class RouteSwitchTests : IDisposable
     public async Task OwnDatabase_DownWhileTheRouteGoesElsewhere_IsStillToldAndThePageAnswers()
     {
         await using var shop = await StartAsync();
-        shop.Site.Follow(TestdbRoute.Federated);
+        shop.Site.DesiredRoute.TrySet(TestdbRoute.Federated);
         await shop.Monitor.UntilAsync(() => shop.Site.Route.Service == TestdbRoute.Federated);
 
         own.Stop();

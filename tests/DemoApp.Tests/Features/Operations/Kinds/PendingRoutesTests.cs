@@ -21,7 +21,7 @@ public sealed class PendingRoutesTests(RunningApplication program) : IClassFixtu
 
         await Until.SeenAsync(
             "the pending route in its ConfigMap",
-            () => (Stored: states.Current.Cluster(Cluster).Route, Used: site.Route.Service, Pinned: site.PinnedRoute),
+            () => (Stored: states.Current.Cluster(Cluster).Route, Used: site.Route.Service, Pinned: site.DesiredRoute.Pinned),
             route => route is { Stored: "group", Used: "group", Pinned: null });
     }
 }

@@ -26,7 +26,7 @@ public sealed class RequestWatchTests
         });
         await RequestAsync(_ =>
         {
-            shop.Site.Follow(TestdbRoute.Group);
+            shop.Site.DesiredRoute.TrySet(TestdbRoute.Group);
             return shop.Monitor.UntilAsync(() => shop.Site.Route.Service == TestdbRoute.Group);
         });
 
