@@ -109,3 +109,18 @@ test("Caption_FederatedBeforeTheBreakButNotRouted_TellsBothTakeaways", () => {
   assert.match(caption(history, 15), /lost all 3 Redis pods\. The shop fails with 500\.$/);
   assert.match(caption(history, 35), /waits for a repair\. The shop times out with 504\.$/);
 });
+
+/** Returns the story's feed at a second, in which the lab is still starting the named clusters. */
+function startingFeed(second, names) {
+  const feed = feedOf(record("story"), second);
+  const starting = (cluster) => ({ ...cluster, connected: false, diagnosis: { ...cluster.diagnosis, phase: "Starting" } });
+  return { ...feed, clusters: feed.clusters.map((cluster) => (names.includes(cluster.name) ? starting(cluster) : cluster)) };
+}
+
+test("Caption_WhileTheLabStarts_SaysSo", () => {
+  assert.equal(captionOf(startingFeed(5, ["a", "b"])).title, "The lab is starting");
+});
+
+test("Caption_OfAnOutageBesideAStartingCluster_KeepsTheOutage", () => {
+  assert.equal(captionOf(startingFeed(35, ["b"])).text, "The database in a waits for a repair. The shop times out with 504.");
+});

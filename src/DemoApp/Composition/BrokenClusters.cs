@@ -25,9 +25,8 @@ internal static class BrokenClusters
     });
 
     /// <summary>Gives the reasons of <c>demoapp check</c>. A database that has not been probed yet is left out.</summary>
-    /// <param name="starting">The clusters that the lab is still starting.</param>
     /// <param name="refusedWrite">The test write that a database has refused.</param>
-    public static string[] DescribeAtStart(ObservedState world, string[]? starting = null, WriteResult? refusedWrite = null)
+    public static string[] DescribeAtStart(ObservedState world, WriteResult? refusedWrite = null)
     {
         return [.. world.Clusters.SelectMany(Describe)];
 
@@ -41,7 +40,7 @@ internal static class BrokenClusters
             {
                 return [];
             }
-            if (starting?.Contains(cluster.Name) == true)
+            if (world.Diagnose(cluster.Name).IsStarting)
             {
                 return [$"{cluster.Name} is still starting. Its shop shows an error page until its database serves."];
             }

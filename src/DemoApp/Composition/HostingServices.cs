@@ -58,6 +58,7 @@ internal static class HostingServices
         {
             HasPods = target.HasKubernetes,
             IsCauseHidden = () => hidden.IsOn,
+            IsStarting = site => observed.Clusters.Any(cluster => cluster.Name == site && cluster.Diagnosis.IsStarting),
             IsCutOff = site => clusters.Find(site)?.Error is not null || sites.Find(site)?.Health.TunnelError is not null,
             IsMisconfigured = site => sites.Find(site)?.Health is { Talks: true, Remedy: null },
             FailPage = site => observed.Clusters.FirstOrDefault(cluster => cluster.Name == site)?.FailPage ?? FailPageStatus.Unknown,

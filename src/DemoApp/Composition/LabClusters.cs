@@ -1,5 +1,6 @@
 using DemoApp.Auth;
 using DemoApp.Composition.Kubectl;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Lab.Hosting;
 using DemoApp.Platform.Settings;
 using DemoApp.Platform.Targets;
@@ -25,6 +26,7 @@ internal static class LabClusters
             builder.Services.Remove(service);
             builder.Services.Insert(0, service);
         }
+        builder.Services.AddSingleton<IsLabStarting>(services => services.GetRequiredService<LabControl>().IsStarting);
         builder.AddKubectlProxy();
         builder.Services.AddHostedService<ShopLogFollower>();
         builder.Configuration["Operations:RemoveNodes"] ??= "true";

@@ -116,15 +116,13 @@ internal sealed record StartBanner(string Address, Target Target)
         var target = services.GetRequiredService<Target>();
         var isInDrill = services.GetRequiredService<DrillService>().Current.Status is DrillStatus.Preparing or DrillStatus.Running;
         var observed = services.GetRequiredService<ObservedStates>().Current;
-        var lab = services.GetService<LabControl>();
-        string[] starting = [.. observed.Names.Where(name => lab?.IsStarting(name) == true)];
         var refusedWrite = services.GetRequiredService<TestdbSites>().Home.RefusedAtStart;
         // On a server the output goes to a log that others read, and whoever set the passcode there needs no link.
         var showsLink = !presenter.IsOwn || isLocal;
         return new(address, target)
         {
             // The reason would give a drill's answer away.
-            Broken = isInDrill ? [] : BrokenClusters.DescribeAtStart(observed, starting, refusedWrite),
+            Broken = isInDrill ? [] : BrokenClusters.DescribeAtStart(observed, refusedWrite),
             LinkToken = showsLink ? services.GetRequiredService<PresenterKeys>().LinkToken : null,
             Passcode = presenter.IsOwn ? null : presenter.Passcode,
             Phones = HostNetwork.GetRoomAddresses(

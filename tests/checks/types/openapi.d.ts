@@ -797,7 +797,7 @@ export interface components {
             outage: components["schemas"]["OutageStatus"];
             sequence: number;
         };
-        ClusterPhase: "Unknown" | "Healthy" | "Degraded" | "Faulted" | "Recovering" | "AwaitingRepair" | "Down";
+        ClusterPhase: "Unknown" | "Healthy" | "Degraded" | "Faulted" | "Recovering" | "AwaitingRepair" | "Down" | "Starting";
         ClusterPulse: {
             connected: boolean;
             latencyMs?: number | null;

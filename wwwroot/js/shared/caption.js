@@ -6,7 +6,7 @@ import { serversOf } from "./diagram/model.js";
 import { describeFailover } from "./failover-words.js";
 import { latency, listOf } from "./format.js";
 import { repairOf } from "./incidents.js";
-import { GROUP, OWN, activeFaults, blockingFault, clusterState, isFailing, pageState } from "./words.js";
+import { GROUP, OWN, activeFaults, blockingFault, clusterState, isFailing, isStarting, pageState } from "./words.js";
 
 /** @import { Cluster, Feed, Incident } from "../../../tests/checks/types/api.js" */
 
@@ -57,7 +57,8 @@ function newsOf({ clusters, operations, hiddenMode, outage: { phase, cluster: na
   if (cluster && (isFailing(pageState(cluster)) || isFailing(clusterState(cluster)))) {
     const news = outage(cluster, clusters, phase, hiddenMode);
     if (!news.title && isFailing(clusterState(cluster))) news.headline ??= HEADLINES.outage;
-    const more = clusters.filter((other) => other !== cluster && isFailing(clusterState(other))).map((other) => other.name);
+    const others = clusters.filter((other) => other !== cluster && !isStarting(other));
+    const more = others.filter((other) => isFailing(clusterState(other))).map((other) => other.name);
     return more.length === 0 ? news : { ...news, text: `${news.text} Also failing: ${more.length > 1 ? `${more.length} more` : more[0]}.` };
   }
   if (cluster && incident?.endedAt === null) return degraded(cluster, incident);

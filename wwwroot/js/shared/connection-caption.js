@@ -1,6 +1,6 @@
 // @ts-check
-// The captions for what is no act of the story: a plain Redis, and a broken connection to the clusters. Pure.
-import { clusterState, isFailing, pageState } from "./words.js";
+// The captions for what is no act of the story: a plain Redis, the lab's start, and a broken connection to the clusters. Pure.
+import { clusterState, isFailing, isStarting, pageState } from "./words.js";
 
 /** @import { Cluster } from "../../../tests/checks/types/api.js" */
 
@@ -11,6 +11,13 @@ const PLAIN = {
   Silent: { title: "Redis is silent", text: "Redis does not respond, so the shop times out with 504." },
 };
 
+const STARTING = { title: "The lab is starting", text: "Its clusters are coming up. That is no outage, and needs no action." };
+
+/** @param {Cluster} cluster */
+function isTroubled(cluster) {
+  return cluster.diagnosis.incident?.endedAt === null || isFailing(clusterState(cluster)) || isFailing(pageState(cluster));
+}
+
 /**
  * @param {Cluster[]} clusters
  * @returns {{ title: string, text: string } | null} Null if the story's captions apply.
@@ -20,6 +27,11 @@ export function connectionNews(clusters) {
   if (plain?.database?.rejects) return { title: "Redis returns errors", text: `Redis ${plain.database.detail ?? "rejects the shop"}.` };
   if (plain) return PLAIN[clusterState(plain)] ?? null;
 
+  if (clusters.some(isStarting)) {
+    // An outage that has outlasted the restart keeps its caption.
+    const hasOutage = clusters.some((cluster) => !isStarting(cluster) && isTroubled(cluster));
+    return hasOutage ? null : STARTING;
+  }
   if (clusters.length > 0 && clusters.every((cluster) => cluster.connected === false && isFailing(clusterState(cluster)))) {
     return { title: "No connection", text: "DemoApp reaches no API server and no database. Its own network may be down." };
   }

@@ -36,6 +36,11 @@ export function serves(cluster) {
   return clusterState(cluster) === "Serving";
 }
 
+/** Returns whether the lab is still starting the cluster, which is no outage. */
+export function isStarting(cluster) {
+  return cluster.diagnosis?.phase === "Starting";
+}
+
 export function isFailing(state) {
   return state === "Down" || state === "Silent";
 }
@@ -63,7 +68,7 @@ export function isForbidden(cluster, resource) {
 
 /** How old the app's own view of a cluster is, once that is worth saying; null while fresh. */
 export function clusterStaleness(cluster, sinceObservedMs) {
-  if (cluster.kubernetes === false) return null;
+  if (cluster.kubernetes === false || isStarting(cluster)) return null;
   if (cluster.stale?.length > 0) {
     const resources = cluster.stale.map(({ resource }) => resource).join(", ");
     const causes = [...new Set(cluster.stale.map(({ error }) => error))].join("; ");

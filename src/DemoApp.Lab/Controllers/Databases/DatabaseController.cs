@@ -34,8 +34,8 @@ internal sealed class DatabaseController(ClusterContext cluster, Informers infor
     /// <summary>The database goes on as it was before the lab started, or it is known why not.</summary>
     public Task TakenOver => takenOver.Task;
 
-    /// <summary>Whether the database had never served when this controller took it over.</summary>
-    public bool IsNew => isNew;
+    /// <summary>Whether the database has never served, and still waits for its cluster.</summary>
+    public bool IsNew => isNew && state.Phase is DatabasePhase.Pending;
 
     public Task RunAsync(CancellationToken cancellationToken)
     {

@@ -17,6 +17,8 @@ internal sealed record ClusterDiagnosis(
 
     internal ClusterHistory History { get; init; } = ClusterHistory.Unknown;
 
+    internal LabStart Start { get; private init; } = LabStart.Over;
+
     /// <inheritdoc cref="ClusterPhases.IsUnrepaired"/>
     internal bool IsUnrepaired { get; private init; }
 
@@ -28,7 +30,12 @@ internal sealed record ClusterDiagnosis(
 
     internal bool InRecovery => Phase == ClusterPhase.Recovering;
 
+    internal bool IsStarting => Phase == ClusterPhase.Starting;
+
     internal ClusterIncident? OpenIncident => Incident is { EndedAt: null } ? Incident : null;
+
+    /// <summary>Whether it has an incident, or its shop or its database is down for another reason than the lab's start.</summary>
+    internal bool IsTroubled => !IsStarting && (OpenIncident is not null || Facts.IsShopDown || Facts.IsDatabaseDown);
 
     /// <summary>Whether it can take over from another cluster. A missing pod or a slow network does not prevent that.</summary>
     internal bool IsAvailable => Facts.IsDatabaseServing && Facts.IsCurrent && IsRecReadyOrNotNeeded;
@@ -41,14 +48,21 @@ internal sealed record ClusterDiagnosis(
 
     private int? ReadyWhenHealthy { get; init; }
 
-    private bool IsFailing => Phase is not (ClusterPhase.Healthy or ClusterPhase.Unknown);
+    private bool IsFailing => Phase is not (ClusterPhase.Healthy or ClusterPhase.Unknown or ClusterPhase.Starting);
 
     private bool IsRecReadyOrNotNeeded => Facts.IsRecReady || !Facts.HasKubernetes;
 
     /// <summary>Adds an observation to what is known. Adding the same one again changes nothing.</summary>
     /// <param name="previous">Null for the first observation.</param>
-    public static ClusterDiagnosis Next(ClusterDiagnosis? previous, ClusterFacts facts, DateTimeOffset now)
+    /// <param name="start">Null if the lab's start has not changed since the previous observation.</param>
+    public static ClusterDiagnosis Next(ClusterDiagnosis? previous, ClusterFacts facts, DateTimeOffset now, LabStart? start = null)
     {
+        start ??= previous?.Start ?? LabStart.Over;
+        if (start.IsUnderWay)
+        {
+            facts = facts with { IsStarting = true };
+        }
+
         var isUnrepaired = ClusterPhases.IsUnrepaired(previous is { IsUnrepaired: true }, facts);
         var phase = ClusterPhases.Find(facts, isUnrepaired);
         var nodes = NodesView.From(facts);
@@ -60,6 +74,7 @@ internal sealed record ClusterDiagnosis(
             // A shop that is served has an endpoint, whether or not the watch has seen it.
             Endpoints = facts is { Endpoints: 0, Shop: TestdbStatus.Serving } ? null : facts.Endpoints,
             History = previous?.History ?? ClusterHistory.Unknown,
+            Start = start,
             IsUnrepaired = isUnrepaired,
             HasLostNodes = hasLostNodesNow || isDownSinceLoss,
             ReadyWhenHealthy = phase == ClusterPhase.Healthy ? nodes.Ready : previous?.ReadyWhenHealthy,
@@ -109,7 +124,7 @@ internal sealed record ClusterDiagnosis(
             return Facts.IsDatabaseServing ? open.End(Nodes, now) : open;
         }
 
-        // The start of DemoApp or of its lab is no incident, so until the cluster has been healthy, a cause must be known.
+        // The first probes may fail, so until the cluster has been healthy, a cause must be known.
         if (IsFailing && (HasBeenHealthy || HasKnownCause(now)))
         {
             return ClusterIncident.Begin(Facts, now, ReadyWhenHealthy).Add(this);

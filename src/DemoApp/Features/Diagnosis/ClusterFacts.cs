@@ -40,6 +40,9 @@ internal sealed record ClusterFacts(string Name, RecSnapshot? Rec, Quorum Quorum
     /// <summary>Whether the database was down at DemoApp's start, and its REDB, an operation or a report shows a recovery.</summary>
     public bool WasLeftBroken { get; init; }
 
+    /// <summary>Whether the lab is only starting the cluster, as <see cref="LabStart"/> has decided.</summary>
+    public bool IsStarting { get; init; }
+
     public DateTimeOffset DatabaseSince { get; init; }
 
     public bool IsDatabaseServing => Database == TestdbStatus.Serving;

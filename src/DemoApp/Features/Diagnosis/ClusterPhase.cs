@@ -23,6 +23,8 @@ internal enum ClusterPhase
     AwaitingRepair,
     /// <summary>The database does not serve for another reason, such as a lost quorum, or for no visible one.</summary>
     Down,
+    /// <summary>The lab has not been ready since DemoApp started. That is no outage, and needs no action.</summary>
+    Starting,
 }
 
 /// <summary>The rules of the phases. The first rule that fits decides, and only <see cref="IsUnrepaired"/> depends on the past.</summary>
@@ -40,6 +42,10 @@ internal static class ClusterPhases
 
     public static ClusterPhase Find(ClusterFacts facts, bool isUnrepaired)
     {
+        if (facts.IsStarting)
+        {
+            return ClusterPhase.Starting;
+        }
         // A new cluster starts its pods too, which is no recovery.
         if (isUnrepaired && facts.IsOperatorStartingPods)
         {

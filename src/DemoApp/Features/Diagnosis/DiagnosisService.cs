@@ -11,7 +11,8 @@ internal delegate DateTimeOffset? FindUnhealedBreak(string cluster);
 /// <summary>Keeps each cluster's diagnosis current, whoever breaks the cluster.</summary>
 internal sealed class DiagnosisService(
     ClusterWatchers clusters, TestdbMonitor testdb, TestdbSites sites, FindUnhealedBreak findBreak, TimeProvider time,
-    ILogger<DiagnosisService>? logger = null) : IHostedService
+    ILogger<DiagnosisService>? logger = null, IsLabStarting? isLabStarting = null, IHostApplicationLifetime? lifetime = null)
+    : IHostedService
 {
     private readonly ErrorBoundary boundary = new(logger);
     private readonly Lock gate = new();
@@ -29,6 +30,8 @@ internal sealed class DiagnosisService(
     {
         clusters.Changed += _ => OnChanged();
         testdb.Changed += OnChanged;
+        // The host's start waits for the lab, and whoever waits for the host may break a cluster before the next probe.
+        lifetime?.ApplicationStarted.Register(OnChanged);
         Update();
         return Task.CompletedTask;
     }
@@ -73,7 +76,10 @@ internal sealed class DiagnosisService(
             facts = facts with { WasLeftBroken = isStored || (facts.CanBeRepaired && cluster.IsDatabaseInRecovery) };
         }
 
-        var next = ClusterDiagnosis.Next(diagnoses.GetValueOrDefault(cluster.Name), facts, now);
+        var previous = diagnoses.GetValueOrDefault(cluster.Name);
+        var isStarting = isLabStarting?.Invoke(cluster.Name) == true;
+        var start = LabStart.Next(previous?.Start, facts, isStarting, hasStoredIncident: stored?.OpenIncident is not null, now);
+        var next = ClusterDiagnosis.Next(previous, facts, now, start);
         next = next with { History = next.History.Next(cluster, next, NetworkFaults.IsLinkFaulty(cluster, all)) };
         return stored?.Incident is { } earlier ? next.Resume(earlier, now) : next;
     }

@@ -57,7 +57,7 @@ internal sealed record OutageState(OutagePhase Phase, string? Cluster, bool HasF
 
     /// <summary>Returns the troubled cluster that matters most, or null if there is none.</summary>
     private static ClusterDiagnosis? FindWorst(IReadOnlyList<ClusterDiagnosis> clusters) => clusters
-        .Where(cluster => cluster.OpenIncident is not null || cluster.Facts.IsShopDown || cluster.Facts.IsDatabaseDown)
+        .Where(cluster => cluster.IsTroubled)
         .OrderByDescending(cluster => cluster.Facts.IsShopDown)
         .ThenByDescending(cluster => cluster.Facts.IsDatabaseDown)
         .ThenBy(IsInMaintenance)

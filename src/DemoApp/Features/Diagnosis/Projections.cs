@@ -9,6 +9,10 @@ internal static class Projections
 {
     public static Health HealthOf(ClusterDiagnosis cluster)
     {
+        if (cluster.IsStarting)
+        {
+            return Health.Unknown;
+        }
         if (cluster.IsAvailable)
         {
             return cluster.Phase == ClusterPhase.Degraded ? Health.Degraded : Health.Healthy;
@@ -22,7 +26,7 @@ internal static class Projections
         {
             return RepairNeed.Needed;
         }
-        return facts.CanBeRepaired ? RepairNeed.Unknown : RepairNeed.None;
+        return facts.CanBeRepaired && phase != ClusterPhase.Starting ? RepairNeed.Unknown : RepairNeed.None;
     }
 
     public static Act ActOf(Intent intent) => intent switch

@@ -9,6 +9,9 @@ internal sealed record RoomStatus(Func<string, bool> IsShopDown, Func<int> Refre
 
     public bool HasPods { get; init; } = true;
 
+    /// <summary>Whether the lab is still starting a site's cluster.</summary>
+    public Func<string, bool> IsStarting { get; init; } = _ => false;
+
     /// <summary>Whether DemoApp cannot reach a site's API server or its port-forward, which no act of the demo causes.</summary>
     public Func<string, bool> IsCutOff { get; init; } = _ => false;
 
@@ -23,6 +26,7 @@ internal sealed record RoomStatus(Func<string, bool> IsShopDown, Func<int> Refre
     /// <summary>Tells attendees and programs whether an outage is intended.</summary>
     public string DescribeOrigin(Failure failure) => failure.Site switch
     {
+        { } site when IsStarting(site) => "DemoApp is still starting.",
         { } site when IsCutOff(site) => "DemoApp has lost its own connection to this cluster.",
         { } site when IsMisconfigured(site) => "DemoApp's settings for this database are wrong.",
         _ when failure.WasSeenAtStart => "Redis already refused the shop's writes when DemoApp started.",

@@ -1,7 +1,7 @@
 // @ts-check
 // Problems that make the diagram incomplete: an unreachable API server, a missing permission, a route that does not exist.
 import { el, keyed, setSentence } from "../../shared/dom.js";
-import { clusterStaleness, refusedRoute } from "../../shared/words.js";
+import { clusterStaleness, isStarting, refusedRoute } from "../../shared/words.js";
 
 /** @import { Feed, Since } from "../../../../tests/checks/types/api.js" */
 
@@ -12,7 +12,7 @@ export function createNotices(list) {
   return {
     /** @param {Feed} feed @param {Since} since @param {boolean} lost whether the browser has lost its connection to the server */
     show(feed, since, lost) {
-      const notices = feed.clusters.flatMap((cluster) => {
+      const notices = feed.clusters.filter((cluster) => !isStarting(cluster)).flatMap((cluster) => {
         const staleness = lost ? null : clusterStaleness(cluster, since(cluster.observedAt));
         const tunnel = cluster.database?.tunnelBroken ? cluster.database.detail : null;
         const text =

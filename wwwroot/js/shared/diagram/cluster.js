@@ -148,14 +148,14 @@ function drawDatabase({ state, status }, box, isRow, sites) {
  * @param {boolean} isRow
  * @param {boolean} isCompact Whether the count and the quorum share one line.
  */
-function drawPods({ pods: { pods, ready, total, needed, quorum }, connected }, box, isRow, isCompact) {
+function drawPods({ pods: { pods, ready, total, needed, quorum }, connected, isStarting }, box, isRow, isCompact) {
   const maxPitch = isRow || isCompact ? 42 : 76;
   const podsWidth = box.width * (isRow ? 0.44 : 0.5);
   const pitch = Math.min(maxPitch, podsWidth / Math.max(1, total));
   const radius = pitch * 0.42, y = middle(box);
   const x = box.x + total * pitch + (isRow ? 6 : 12), place = { x, size: TEXT, width: box.x + box.width - x };
   const count = [`${ready} of ${total} Redis pods ready`, `${ready} of ${total} pods ready`, `${ready} of ${total} pods`, `${ready}/${total}`];
-  const { tone, verdict } = describeQuorum(quorum, needed, connected);
+  const { tone, verdict } = isStarting && !quorum ? STARTING : describeQuorum(quorum, needed, connected);
 
   function drawWords() {
     const style = "bold toned";
@@ -174,6 +174,8 @@ function drawPods({ pods: { pods, ready, total, needed, quorum }, connected }, b
         shape("path", { d: `M${cx} ${y - radius + 2}a${radius - 2} ${radius - 2} 0 0 0 0 ${2 * radius - 4}z` }));
     }));
 }
+
+const STARTING = { tone: "Unknown", verdict: ["starting"] };
 
 /** @param {boolean | null} quorum @param {number} needed @param {boolean} connected */
 function describeQuorum(quorum, needed, connected) {

@@ -2,7 +2,7 @@
 // What the diagram shows of each cluster, as states and words. Pure.
 import { duration, listOf } from "../format.js";
 import { repairOf, sinceEnd } from "../incidents.js";
-import { GROUP, OWN, activeFaults, blockingFault, clusterState, isFailing, pageState } from "../words.js";
+import { GROUP, OWN, activeFaults, blockingFault, clusterState, isFailing, isStarting, pageState } from "../words.js";
 
 /** @import { Cluster, Feed, Nodes, Operation } from "../../../../tests/checks/types/api.js" */
 /** @typedef {{ state: "active" | "resynced" | "behind" | "paused" | "cut" | "unknown", text: string, cutFrom: string[] }} Replication */
@@ -11,6 +11,7 @@ import { GROUP, OWN, activeFaults, blockingFault, clusterState, isFailing, pageS
  * @typedef {object} Site
  * @property {string} name
  * @property {boolean} connected
+ * @property {boolean} isStarting Whether the lab is still starting it.
  * @property {boolean} isPlain Whether it is a Redis server without Kubernetes, and so without pods and a rec.
  * @property {{ state: string, status: string[], note: string[] }} shop
  * @property {string[]} failure Why a request ends before the database; empty if it is served.
@@ -40,7 +41,7 @@ export function sitesOf({ clusters, operations, outage, hiddenMode }, now, histo
   return clusters.map((cluster, i) => {
     const servedBy = serversOf(cluster, clusters), isPlain = cluster.kubernetes === false;
     return {
-      name: cluster.name, connected: cluster.connected !== false, isPlain, servedBy,
+      name: cluster.name, connected: cluster.connected !== false, isStarting: isStarting(cluster), isPlain, servedBy,
       shop: shopOf(cluster, servedBy, now), failure: failureOf(cluster),
       service: serviceOf(cluster, hiddenMode), fault: faultOf(cluster),
       database: databaseOf(cluster, cluster.name === repaired, now),
@@ -122,7 +123,8 @@ export function describeDiagram(sites, layout) {
  * The text alternative of one cluster.
  * @param {Site} site
  */
-export function describeSite({ name, connected, isPlain, shop, service, servedBy, fault, database, pods, rec, replication }) {
+export function describeSite(site) {
+  const { name, connected, isPlain, shop, service, servedBy, fault, database, pods, rec, replication } = site;
   const source = servedBy.length > 0 ? `, served by the database in ${listOf(servedBy)}` : "";
   return [
     `${name}:`,
@@ -133,7 +135,8 @@ export function describeSite({ name, connected, isPlain, shop, service, servedBy
     pods.quorum !== null && `${pods.ready} of ${pods.total} pods ready, ${pods.quorum ? "quorum" : "no quorum"}.`,
     rec && `Redis Enterprise cluster (rec): ${rec}.`,
     replication && `Replication: ${replication.text}.`,
-    !connected && !isPlain && "Kubernetes API unreachable.",
+    site.isStarting && "The lab is starting.",
+    !connected && !isPlain && !site.isStarting && "Kubernetes API unreachable.",
   ].filter(Boolean).join(" ");
 }
 
@@ -168,6 +171,7 @@ function databaseOf(cluster, isRepaired, now) {
   const state = clusterState(cluster), word = state.toLowerCase(), age = ageOf(cluster.database, now);
   if (state === "Serving" && isRepaired) return { state, status: ["repaired, serving", "repaired"] };
   if (!isFailing(state)) return { state: state === "Serving" ? state : "Unknown", status: [word] };
+  if (isStarting(cluster)) return { state: "Unknown", status: ["starting"] };
   if (cluster.database?.tunnelBroken) return { state: "Unknown", status: ["unknown"] };
   if (cluster.database?.rejects) return { state, status: ["returns errors", "errors"], rejects: true };
   if (cluster.diagnosis.phase === "AwaitingRepair") return { state, status: [`${word}, needs repair`, "needs repair"] };

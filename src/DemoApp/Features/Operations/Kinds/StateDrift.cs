@@ -30,12 +30,15 @@ internal static class StateDrift
 
     private static Drift? FindInCluster(ClusterSnapshot cluster, ObservedState world)
     {
+        var diagnosis = world.Diagnose(cluster.Name);
+        if (diagnosis.IsStarting)
+        {
+            return new($"{cluster.Name} is still starting.", Advice: "Try again once the lab is ready.");
+        }
         if (!cluster.Connected)
         {
             return new($"The API server in {cluster.Name} is unreachable.", Advice: "Try again once it is back.");
         }
-
-        var diagnosis = world.Diagnose(cluster.Name);
         if (!diagnosis.Facts.IsDatabaseServing)
         {
             return new($"The database in {cluster.Name} is down.");

@@ -94,7 +94,8 @@ internal sealed class ResumedEvents(Report stored, DateTimeOffset startedAt, Dat
     private static bool IsStarting(ClusterStart cluster, ClusterStart before)
     {
         var (facts, storedFacts) = (cluster.Facts!.ToFacts(cluster.Name), before.Facts!);
-        if (!facts.IsListed || !facts.IsCurrent || facts.Database == TestdbStatus.Unknown || facts.Shop == TestdbStatus.Unknown)
+        var isUnprobed = facts.Database == TestdbStatus.Unknown || facts.Shop == TestdbStatus.Unknown;
+        if (facts.IsStarting || !facts.IsListed || !facts.IsCurrent || isUnprobed)
         {
             return true;
         }

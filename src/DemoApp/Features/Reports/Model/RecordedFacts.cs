@@ -32,6 +32,10 @@ internal sealed record RecordedFacts(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsTunnelBroken { get; init; }
 
+    /// <summary>Whether the lab was only starting the cluster. It is absent if not, and in reports of earlier releases.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsStarting { get; init; }
+
     public static RecordedFacts From(ClusterFacts facts) => new(
         facts.Rec is { } rec ? new(rec.Name, rec.State, rec.ClusterRecovery == true) { CreatedAt = rec.CreatedAt } : null,
         facts.Quorum.Desired,
@@ -40,6 +44,7 @@ internal sealed record RecordedFacts(
         facts.IsFederated, facts.Faults, facts.IsBlocked, facts.HasAccessProblem, facts.WasLeftBroken, facts.Endpoints)
     {
         IsTunnelBroken = facts.IsTunnelBroken,
+        IsStarting = facts.IsStarting,
     };
 
     public ClusterFacts ToFacts(string cluster)
@@ -60,6 +65,7 @@ internal sealed record RecordedFacts(
             HasAccessProblem = HasAccessProblem,
             IsTunnelBroken = IsTunnelBroken,
             WasLeftBroken = WasLeftBroken,
+            IsStarting = IsStarting,
         };
     }
 
