@@ -21,6 +21,7 @@ using DemoApp.Platform.Draining;
 using DemoApp.Platform.Edge;
 using DemoApp.Platform.Errors;
 using DemoApp.Platform.Loopback;
+using DemoApp.Platform.Targets;
 using DemoApp.Redis;
 
 // Code that runs for the first time, such as a report's, holds its thread while it is compiled. With the default of one thread for each
@@ -68,6 +69,7 @@ internal partial class Program
         builder.Services.AddTalk<LessonMeter>();
         builder.Services.AddStrategies();
         builder.Services.AddStage(builder.Configuration);
+        WorkshopOptions.AddTo(builder.Services, builder.Configuration);
         builder.Services.AddLive();
         builder.Services.AddTimeline(builder.Configuration, builder.Environment.ContentRootPath);
         builder.Services.AddAuth(builder.Configuration);

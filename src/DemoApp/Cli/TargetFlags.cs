@@ -3,7 +3,7 @@ using System.Globalization;
 
 namespace DemoApp.Cli;
 
-/// <summary>The flags that are short for settings: what DemoApp runs on instead of the lab, its port, and its passcode.</summary>
+/// <summary>The flags that are short for settings: what DemoApp runs on instead of the lab, its port, passcode and team.</summary>
 internal sealed class TargetFlags
 {
     private const string Context = "--context";
@@ -11,14 +11,16 @@ internal sealed class TargetFlags
     private const string Redis = "--redis";
     private const string Port = "--port";
     private const string Passcode = "--passcode";
+    private const string Team = "--team";
 
     private readonly Option<string[]> contexts = Create(Context, "NAME");
     private readonly Option<string[]> namespaces = Create(Namespace, "NAME");
     private readonly Option<string[]> urls = Create(Redis, "redis://localhost:6379");
     private readonly Option<string[]> ports = Create(Port, "8081");
     private readonly Option<string[]> passcodes = Create(Passcode, "TEXT");
+    private readonly Option<string[]> teams = Create(Team, "NAME");
 
-    public Option[] Options => [contexts, namespaces, urls, ports, passcodes];
+    public Option[] Options => [contexts, namespaces, urls, ports, passcodes, teams];
 
     /// <summary>Returns the settings that the flags stand for.</summary>
     public List<string> Read(ParseResult result, List<string> errors)
@@ -26,6 +28,7 @@ internal sealed class TargetFlags
         errors.AddRange(FindConflicts(Values(contexts), Values(namespaces), Values(urls)));
         var settings = ToSettings(Values(contexts), Values(namespaces), Values(urls)).ToList();
         settings.AddRange(Values(passcodes).Select(passcode => $"--Presenter:Passcode={passcode}"));
+        settings.AddRange(Values(teams).Select(team => $"--Workshop:Team={team}"));
         foreach (var text in Values(ports))
         {
             if (ushort.TryParse(text, CultureInfo.InvariantCulture, out var port))

@@ -10,6 +10,7 @@ using DemoApp.Lab.Hosting;
 using DemoApp.Platform.Draining;
 using DemoApp.Platform.Edge;
 using DemoApp.Platform.Settings;
+using DemoApp.Platform.Targets;
 using DemoApp.Redis;
 
 namespace DemoApp.Composition;
@@ -33,6 +34,7 @@ internal static class SettingCatalog
         .. Setting.Of<StageOptions>("Stage"),
         .. Setting.Of<CauseOptions>("Story"),
         .. Setting.Of<TestdbOptions>("Testdb"),
+        .. Setting.Of<WorkshopOptions>(WorkshopOptions.Section),
 
         // These are read by key, and have no options class.
         new("Urls"), new("Kestrel:Certificates:Default:Path"), new("Telemetry:Otlp"),

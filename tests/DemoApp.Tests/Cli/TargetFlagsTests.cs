@@ -25,7 +25,8 @@ public sealed class TargetFlagsTests
     [InlineData("--Urls=http://*:80 --port 9000", "Urls", "http://*:80")]
     [InlineData("--passcode manifests --room", "Presenter:Passcode", "manifests")]
     [InlineData("--passcode=-a=b-c-d", "Presenter:Passcode", "-a=b-c-d")]
-    public async Task PortOrPasscode_BecomesASetting(string line, string key, string value)
+    [InlineData("--team drill", "Workshop:Team", "drill")]
+    public async Task PortPasscodeOrTeam_BecomesASetting(string line, string key, string value)
     {
         var start = (await CommandRun.RunAsync(line.Split(' '))).Start!;
 
