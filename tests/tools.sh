@@ -54,6 +54,7 @@ ci_tools() {
   need nginx nginx
   need shellcheck shellcheck
   /usr/bin/python3 -c 'import redis' 2>/dev/null || need python3-redis python3-redis
+  [ -f /usr/share/fonts/truetype/dejavu/DejaVuSans.ttf ] || need fonts-dejavu-core fonts-dejavu-core
   conda_tools
   need kubectl
   clients

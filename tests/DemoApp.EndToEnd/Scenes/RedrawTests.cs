@@ -151,10 +151,36 @@ public sealed class RedrawTests(SceneFixture scenes)
     public async Task Console_WithTheSystemsFonts_IsWhole(string screen)
     {
         await using var console = await scenes.OpenAsync(screen);
-        await console.Page.EvaluateAsync("() => document.querySelector('link[href$=\"fonts.css\"]').remove()");
-        await console.Page.EvaluateAsync(SceneFonts.Remove);
+        await SceneFonts.UseDejaVuAsync(console.Page);
         await console.ResizeAsync(new(1366, 640));
 
+        Assert.Empty(await console.Page.FindFaultsAsync());
+    }
+
+    [Theory]
+    [InlineData(1280, 720)]
+    [InlineData(1280, 590)]
+    [InlineData(683, 640)]
+    public async Task Overview_BelowAListOfProblems_IsWhole_AndTheDiagramNeverCoversTheTables(int width, int height)
+    {
+        await using var console = await scenes.OpenAsync("console/desk-watch");
+        await console.ResizeAsync(new(width, height));
+
+        // The diagram is redrawn two frames later, so this looks at the drawing that was made for the higher box.
+        var coversTheTables = await console.Page.EvaluateAsync<bool>("""
+            () => {
+              const notices = document.getElementById("notices"), diagram = document.getElementById("diagram");
+              for (const cluster of ["demo-clustera", "demo-clusterb"]) {
+                notices.appendChild(document.createElement("li")).append(`${cluster}: API server unreachable`);
+              }
+              notices.hidden = false;
+              const { left, bottom } = diagram.getBoundingClientRect();
+              return document.elementsFromPoint(left + 100, bottom + 20).some((element) => diagram.contains(element));
+            }
+            """);
+        await console.ResizeAsync(new(width, height));
+
+        Assert.False(coversTheTables);
         Assert.Empty(await console.Page.FindFaultsAsync());
     }
 }

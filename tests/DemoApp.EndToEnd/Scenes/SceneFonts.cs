@@ -1,4 +1,5 @@
 using DemoApp.EndToEnd.Running;
+using Microsoft.Playwright;
 
 namespace DemoApp.EndToEnd.Scenes;
 
@@ -8,8 +9,7 @@ namespace DemoApp.EndToEnd.Scenes;
 /// </summary>
 internal static class SceneFonts
 {
-    /// <summary>Gives a page the system's fonts back.</summary>
-    public const string Remove = "() => { document.fonts.clear(); document.adoptedStyleSheets = []; }";
+    private const string DejaVuSans = "/usr/share/fonts/truetype/dejavu/DejaVuSans.ttf";
 
     /// <summary>The fonts come as bytes, because the Content Security Policy of attendees' pages allows no font's URL.</summary>
     public static string Script => $$"""
@@ -24,6 +24,22 @@ internal static class SceneFonts
           document.adoptedStyleSheets = [sheet];
         })();
         """;
+
+    /// <summary>Gives a page the fonts of a Linux desktop that cannot load the bundled ones. They are much wider.</summary>
+    public static Task UseDejaVuAsync(IPage page)
+    {
+        if (!File.Exists(DejaVuSans))
+        {
+            MissingTool.Skip("DejaVu Sans is not installed (Debian package fonts-dejavu-core)");
+        }
+
+        return page.EvaluateAsync("""
+            () => {
+              document.querySelector('link[href$="fonts.css"]').remove();
+              document.adoptedStyleSheets[0].replaceSync(':root { --system-font: "DejaVu Sans"; --system-mono: "DejaVu Sans Mono"; }');
+            }
+            """);
+    }
 
     private static string Read(string font) =>
         Convert.ToBase64String(File.ReadAllBytes(Path.Combine(Repository.Root, "wwwroot", "lib", $"{font}-latin-wght-normal.woff2")));

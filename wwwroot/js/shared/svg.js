@@ -11,7 +11,6 @@ const NAMESPACE = "http://www.w3.org/2000/svg";
 const MIN_SHRINK = 0.72;
 /** @type {CanvasRenderingContext2D | null} */
 let ruler = null;
-let fonts = { sans: "", mono: "" };
 
 /**
  * A null child keeps its position, so that its siblings keep their nodes when it comes and goes.
@@ -50,12 +49,10 @@ export function label(wordings, { x, y, size, width = Infinity, anchor = "start"
  * @param {string} style The label's classes. "bold" and "code" change its width.
  */
 export function textWidth(text, size, style = "") {
-  if (ruler === null) {
-    const tokens = getComputedStyle(document.documentElement);
-    fonts = { sans: tokens.getPropertyValue("--font"), mono: tokens.getPropertyValue("--mono") };
-    ruler = /** @type {CanvasRenderingContext2D} */ (document.createElement("canvas").getContext("2d"));
-  }
-  ruler.font = `${style.includes("bold") ? 700 : 400} 100px ${style.includes("code") ? fonts.mono : fonts.sans}`;
+  ruler ??= /** @type {CanvasRenderingContext2D} */ (document.createElement("canvas").getContext("2d"));
+  // The family is read each time, because a label that is measured in another font than the page's covers its neighbour.
+  const family = getComputedStyle(document.documentElement).getPropertyValue(style.includes("code") ? "--mono" : "--font");
+  ruler.font = `${style.includes("bold") ? 700 : 400} 100px ${family}`;
   return (ruler.measureText(text).width * size) / 100;
 }
 
