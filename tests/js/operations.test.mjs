@@ -41,8 +41,16 @@ test("Steps_OfManyClusters_ShrinkToThoseThatMatterNow", () => {
 
 test("Stop_SaysWhoAndWhatStillWorks", () => {
   const stop = { since: "2026-01-01T12:00:03Z", by: "presenter", reason: "wrong cluster", kept: true };
-  assert.match(stopSentence(stop, true), /^By presenter at .* Only repair and reset work until you lift the stop\.$/);
-  assert.match(stopSentence({ ...stop, kept: false }, false), /until the presenter lifts the stop\. Not saved yet/);
+  assert.match(stopSentence(stop, true), /^By presenter at .* Until the stop is lifted, you can only repair, reset, or end a fault\.$/);
+  assert.match(stopSentence({ ...stop, kept: false }, false), /the presenter can only repair, reset, or end a fault\. Not saved yet/);
+});
+
+test("Notes_UnderTheEmergencyStop_PromiseNoAction", () => {
+  const limit = { at: "2026-01-01T12:03:00Z", action: "fail over", status: "waiting" };
+  const notes = (change) => operationNotes({ timeLimit: { ...limit, ...change } }, [], { by: "presenter" });
+  assert.deepEqual(notes({}), ["time limit: suspended until the emergency stop is lifted"]);
+  assert.deepEqual(notes({ status: "started", retrying: "the disk is full" }), notes({}));
+  assert.deepEqual(notes({ status: "not needed" }), []);
 });
 
 test("Notes_WhileALessonRuns_DoNotAnnounceItsSafetyLimit", () => {

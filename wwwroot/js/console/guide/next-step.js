@@ -13,7 +13,7 @@ import { progressOf } from "./progress.js";
 /** An error is about one press. If DemoApp stays away, the console's banner says so. */
 const ERROR_MS = 5000;
 
-/** @param {{ onPress: (press: Press) => void }} options */
+/** @param {{ onPress: (press: Press) => unknown }} options */
 export function createNextStep({ onPress }) {
   const label = el("span"), button = el("button.guide-button", { type: "button" }, label);
   const again = el("button.button-quiet", { type: "button" }, "Play it again");
@@ -30,7 +30,7 @@ export function createNextStep({ onPress }) {
     result.show(operation, feed.operations, false);
     showSteps(steps, shown.steps);
     progress.hidden = operation === null && shown.steps.length === 0;
-    setSentence(limit, limitNote(shown.limited, feed.operations));
+    setSentence(limit, limitNote(shown.limited, feed.operations, feed.stop));
   }
 
   return {

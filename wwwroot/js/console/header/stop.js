@@ -7,13 +7,14 @@ import { timeOfDay } from "../../shared/format.js";
 /** What else there is to say of a stop than its reason. */
 export function stopSentence(stop, presenter) {
   const kept = stop.kept === false ? " Not saved yet: restarting DemoApp would lift it." : "";
-  return `By ${stop.by} at ${timeOfDay(stop.since)}. Only repair and reset work until ${presenter ? "you lift" : "the presenter lifts"} the stop.${kept}`;
+  const rule = `Until the stop is lifted, ${presenter ? "you" : "the presenter"} can only repair, reset, or end a fault.`;
+  return `By ${stop.by} at ${timeOfDay(stop.since)}. ${rule}${kept}`;
 }
 
 /** { button, element }: the button belongs in the head, always in sight; element tells of a stop that holds. */
 export function createStop() {
   const press = el("button.button-quiet.stop-button", { type: "button", onclick: pressStop }, "Emergency stop");
-  const lift = el("button.button-quiet", { type: "button", onclick: () => ask(liftStop) }, "Lift the stop");
+  const lift = el("button.button-quiet", { type: "button", onclick: () => ask(liftStop, [lift, tell]) }, "Lift the stop");
   const reason = el("input", { type: "text", id: "stop-reason", maxlength: "200", autocomplete: "off", required: true });
   const tell = el("button.button-quiet", { type: "submit" }, "Save");
   const why = el("strong"), said = el("span"), error = el("p.act-error", { role: "alert", hidden: true });
@@ -24,19 +25,21 @@ export function createStop() {
   let stop = null, presenter = false, explaining = false;
 
   async function pressStop() {
-    explaining = await ask(() => stopEverything(null));
-    refresh();
+    // The feed may show the form long before the response arrives, and it takes a reason from then on.
+    explaining = true;
+    if (!await ask(() => stopEverything(null), [press, lift])) explaining = false;
   }
 
   async function explain(event) {
     event.preventDefault();
-    if (await ask(() => stopEverything(reason.value.trim()))) reason.value = "";
+    if (await ask(() => stopEverything(reason.value.trim()), [lift, tell])) reason.value = "";
   }
 
-  async function ask(what) {
-    press.disabled = lift.disabled = tell.disabled = true;
+  /** `blocked` are the buttons that have to wait for the response. */
+  async function ask(what, blocked) {
+    for (const waiting of blocked) waiting.disabled = true;
     const answer = await what();
-    press.disabled = lift.disabled = tell.disabled = false;
+    for (const waiting of blocked) waiting.disabled = false;
     setNotice(error, answer.ok ? "" : answer.sentence);
     refresh();
     return answer.ok;

@@ -28,20 +28,21 @@ export function showSteps(list, steps) {
 }
 
 /** What else is to be known of an operation: who, when it heals by itself, that a restart would forget it. */
-export function operationNotes(operation, operations = []) {
+export function operationNotes(operation, operations = [], stop = null) {
   const undone = operation.undoes && operations.find((other) => other.id === operation.undoes);
   return [
     operation.by ? `by ${operation.by}` : null,
     operation.undoes ? `undoes "${undone ? undone.verbs.title : operation.undoes}"` : null,
-    limitNote(operation, operations),
+    limitNote(operation, operations, stop),
     (operation.status === "running" || isTold(operation)) && operation.kept === false ? "not saved: lost if DemoApp restarts" : null,
   ].filter(Boolean);
 }
 
 /** Says what an operation's time limit will do, or is doing; null if there is none or it was not needed. */
-export function limitNote(operation, operations) {
+export function limitNote(operation, operations, stop) {
   const limit = operation?.timeLimit;
   if (limit?.cancelled) return "time limit cancelled";
+  if (stop && (limit?.retrying || limit?.status === "waiting")) return "time limit: suspended until the emergency stop is lifted";
   if (limit?.retrying) return `time limit reached, retrying: ${limit.retrying}`;
   // A running lesson repairs long before its limit, which is only a safety net.
   const isInLesson = operations.some(({ id, lesson, status }) => lesson && status === "running" && id === operation?.parent);
@@ -68,23 +69,23 @@ export function createOperations() {
     showPresenter(signedIn) {
       presenter = signedIn;
     },
-    show({ operations }) {
+    show({ operations, stop }) {
       element.hidden = operations.length === 0;
       keyed(list, operations.map((operation) => operation.id), make).forEach(({ node }, i) => {
-        update(node.firstChild, operations[i], operations);
+        update(node.firstChild, operations[i], operations, stop);
         undos.get(node).show(presenter && operations[i].undo ? operations[i].id : null);
       });
     },
   };
 }
 
-function update(details, operation, operations) {
+function update(details, operation, operations, stop) {
   const [summary, steps] = details.children;
   const [time, title, result, notes] = summary.children;
   setText(time, timeOfDay(operation.startedAt));
   if (time.dateTime !== operation.startedAt) time.dateTime = time.title = operation.startedAt ?? "";
   setSentence(title, operation.verbs.title);
   setSentence(result, resultSentence(operation, operations));
-  setSentence(notes, operationNotes(operation, operations).join(", "));
+  setSentence(notes, operationNotes(operation, operations, stop).join(", "));
   showSteps(steps, operation.steps ?? []);
 }
