@@ -52,6 +52,61 @@ public sealed class ConsoleCallsTests(SceneFixture scenes)
         Assert.EndsWith($"/next?act={act}", Assert.Single(console.Commands).Url, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("console/start", "Break demo-clustera")]
+    [InlineData("console/desk-ending", "Start over")]
+    public async Task Button_AfterItsOperationWasAccepted_StaysPressed_UntilTheFeedHasNews(string screen, string label)
+    {
+        await using var console = await scenes.OpenAsync(screen);
+        await console.Page.EvaluateAsync("""
+            () => {
+              const { fetch } = window, accepted = { ok: true, status: 202, text: async () => '{"id":"new","allowed":true}' };
+              window.fetch = async (url, options) => (options.method === "POST" ? accepted : fetch(url, options));
+            }
+            """);
+        var pressed = console.Page.Locator("button[aria-busy=true]");
+
+        await console.Button(label).ClickAsync();
+        await console.AdvanceAsync(seconds: 3);
+        Assert.Equal([label], await pressed.AllTextContentsAsync());
+
+        // This scene is of another start of the program, so its snapshot ends the wait.
+        await console.ShowAsync("four-clusters-watch");
+        Assert.Equal(0, await pressed.CountAsync());
+    }
+
+    [Fact]
+    public async Task Reason_EnteredBeforeTheStopHasItsResponse_IsSent()
+    {
+        await using var console = await scenes.OpenAsync("console/start");
+        await console.Page.EvaluateAsync("""
+            () => {
+              const { fetch } = window;
+              window.fetch = (url, options) => (options.body === '{"reason":null}' ? new Promise(() => {}) : fetch(url, options));
+            }
+            """);
+        await console.Button("Emergency stop").ClickAsync();
+        await console.ShowAsync("emergency-stop");
+
+        await console.Page.Keyboard.TypeAsync("wrong cluster\n");
+        await console.AdvanceAsync(seconds: 1);
+
+        Assert.Equal(["""{"reason":"wrong cluster"}"""], console.Commands.Select(call => call.Body));
+    }
+
+    [Theory]
+    [InlineData("desk-ending")]
+    [InlineData("desk-lesson-result")]
+    [InlineData("talk-takeaways")]
+    public async Task Guide_AtAnEnding_SaysHowToConnectKubectl(string scene)
+    {
+        await using var console = await scenes.OpenAsync($"console/{scene}");
+
+        await console.Page.GetByText("Connect kubectl").ClickAsync();
+
+        Assert.Contains("KUBECONFIG", await console.Page.Locator(".commands").InnerTextAsync(), StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Invitation_AfterARestart_IsReadAgain_AndItsAdviceIsShown()
     {

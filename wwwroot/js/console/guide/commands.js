@@ -22,8 +22,8 @@ export function createCommands(kubeconfig) {
       const inFold = isOutside ? [] : lines;
       showCopyLines(visible, isOutside ? lines : [], "the kubectl equivalent", 1);
       showCopyLines(folded, inFold, "the command", Infinity);
-      setText(summary, isOutside ? "Point kubectl at the lab" : "The same with kubectl");
-      element.hidden = lines.length === 0;
+      setText(summary, inFold.length === 0 ? "Connect kubectl" : "The same with kubectl");
+      element.hidden = lines.length === 0 && !kubeconfig;
       fold.hidden = inFold.length === 0 && !kubeconfig;
     },
   };

@@ -7,12 +7,13 @@ import { clickerWord } from "../../shared/story.js";
 import { createActionDialog } from "../operations/action-dialog.js";
 import { followInvitation } from "../talk/invitation.js";
 import { createTalkView } from "../talk/talk-view.js";
+import { createArrivals } from "./arrivals.js";
 import { createCommands } from "./commands.js";
 import { createFoot } from "./foot.js";
 import { createNextStep } from "./next-step.js";
 import { closeFolds, revealAct } from "./reveal.js";
 
-/** @import { Call, Feed, GuideEntry } from "../../../../tests/checks/types/api.js" */
+/** @import { Action, Call, Feed, GuideEntry } from "../../../../tests/checks/types/api.js" */
 /** @import { GuideModel, Press, Room } from "./model.js" */
 /** @typedef {Record<"guide" | "talk" | "panels" | "entry" | "foot", HTMLElement>} Hosts `guide` carries the server's texts in its dataset. */
 /** @typedef {{ onChoice: (choice: Partial<import("./choices.js").Choices>) => void }} Handlers */
@@ -23,10 +24,15 @@ export function createGuideControls(hosts, { onChoice }) {
   const dialog = createActionDialog({ onToggle: (hasDialog) => onChoice({ hasDialog }) });
   const talk = createTalkView({ notes, onCommand: tell }), next = createNextStep({ onPress });
   const commands = createCommands(dataset.kubeconfig);
-  const foot = createFoot({ onAction: dialog.start, onCommand: tell, onChoice, explanations });
-  const lessons = createLessonClicker(), invitation = followInvitation();
+  const foot = createFoot({ onAction: startAction, onCommand: tell, onChoice, explanations });
+  const lessons = createLessonClicker(), invitation = followInvitation(), arrivals = createArrivals();
   /** @type {{ feed: Feed, room: Room, model: GuideModel } | null} */
   let shown = null;
+
+  /** Resolves when the page shows the effect: the operation, or the dialog. @param {Action} action */
+  async function startAction(action) {
+    await arrivals.waitFor(await dialog.start(action));
+  }
 
   /** @param {Call<unknown>} request */
   async function send(request) {
@@ -44,9 +50,9 @@ export function createGuideControls(hosts, { onChoice }) {
 
   /** @param {Press} press */
   function onPress(press) {
-    if ("action" in press) dialog.start(press.action);
-    else if ("command" in press) tell(press.command);
-    else void send(closeLesson());
+    if ("action" in press) return startAction(press.action);
+    if ("command" in press) return tell(press.command);
+    return send(closeLesson());
   }
 
   /** Outside a talk the keys are left to the page, so that they scroll it. @param {KeyboardEvent} event */
@@ -100,7 +106,7 @@ export function createGuideControls(hosts, { onChoice }) {
   hosts.foot.replaceChildren(...foot.elements);
 
   return {
-    startAction: dialog.start,
+    startAction,
     /** @param {GuideEntry} entry */
     reopen: ({ id }) => send(id === "ending" ? closeLesson() : showLessonResult(id)),
     /** @returns {import("../talk/script.js").Speaker} */
@@ -112,6 +118,7 @@ export function createGuideControls(hosts, { onChoice }) {
       const hasNewLines = model.script !== null && model.script.lines.join() !== shown?.model.script?.lines.join();
       shown = { feed, room, model };
       void invitation.update(feed.epoch);
+      arrivals.show(feed);
       lessons.show(feed);
       if (model.script !== null) talk.show(model.script, room);
       next.show(feed, guide, model);

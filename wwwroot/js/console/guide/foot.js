@@ -9,8 +9,8 @@ import { createStartPanel } from "../talk/start-panel.js";
 /** @import { Action, Feed, Guide, Story } from "../../../../tests/checks/types/api.js" */
 
 /**
- * @param {import("./controls.js").Handlers & { onAction: (action: Action) => void, onCommand: (command: "pause" | "resume") => void,
- *   explanations: import("../operations/explanations.js").Explanation[] }} options
+ * @param {import("./controls.js").Handlers & { onAction: (action: Action) => unknown,
+ *   onCommand: (command: "pause" | "resume") => void, explanations: import("../operations/explanations.js").Explanation[] }} options
  */
 export function createFoot({ onAction, onCommand, onChoice, explanations }) {
   const start = createStartPanel(), other = createOtherActions({ explanations });
@@ -49,7 +49,7 @@ export function createFoot({ onAction, onCommand, onChoice, explanations }) {
       startOverGroup.hidden = reset === null;
       setPress(startOver, reset && (() => {
         onChoice({ panel: null });
-        onAction(reset);
+        return onAction(reset);
       }));
       pauseGroup.hidden = toggle === null;
       setText(pause, toggle?.label ?? "");

@@ -38,13 +38,14 @@ export function createActionDialog({ onToggle }) {
     if (operation !== null) dialog.close();
   }
 
-  /** @param {Action} action */
+  /** @param {Action} action @returns {Promise<string | null>} */
   async function run(action) {
     const chosen = await choose(action);
     const isReset = action.request.kind === "reset";
     const isRoutine = isLab && !(isReset && isUnderWay) && chosen.plan !== null && !chosen.plan.warnings?.length;
     const response = isRoutine ? await startOperation(chosen.request) : null;
-    if (response?.ok || isAbandoned) return;
+    if (response?.ok) return response.body.id ?? null;
+    if (isAbandoned) return null;
     ({ request } = chosen);
     setText(title, action.label);
     setText(confirm, isReset ? action.label : action.name);
@@ -53,14 +54,15 @@ export function createActionDialog({ onToggle }) {
     document.body.append(dialog);
     dialog.showModal();
     onToggle(true);
+    return null;
   }
 
   return {
-    /** @param {Action} action */
-    start(action) {
-      if (isBusy) return;
+    /** Returns the id of the operation if it has started without the dialog, and otherwise null. @param {Action} action */
+    async start(action) {
+      if (isBusy) return null;
       [isBusy, isAbandoned] = [true, false];
-      void run(action).finally(() => { isBusy = false; });
+      return run(action).finally(() => { isBusy = false; });
     },
     /** @param {Feed} feed */
     show(feed) {

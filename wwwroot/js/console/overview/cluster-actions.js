@@ -23,7 +23,7 @@ export function buttonsOf(next, canFailOver) {
   }).filter(({ name }) => canFailOver || name !== SLOTS[0].name);
 }
 
-/** @param {(action: Action) => void} onAction */
+/** @param {(action: Action) => unknown} onAction */
 export function createClusterActions(onAction) {
   const element = el("div.cluster-actions");
   return {

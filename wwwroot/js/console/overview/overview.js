@@ -15,7 +15,7 @@ import { createClusterActions } from "./cluster-actions.js";
 /**
  * @param {Record<"view" | "diagram" | "tables" | "ending" | "bands" | "lesson" | "figures", HTMLElement>} hosts
  *   `figures` gets the figures of an ending without takeaways.
- * @param {(action: Action) => void} onAction
+ * @param {(action: Action) => unknown} onAction
  */
 export function createOverview(hosts, onAction) {
   const actions = createClusterActions(onAction), diagram = createDiagram(hosts.diagram, actions.align);
