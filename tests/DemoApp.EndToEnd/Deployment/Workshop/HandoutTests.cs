@@ -55,7 +55,7 @@ public sealed partial class HandoutTests
     {
         var path = Path.Combine(Repository.Root, "docs", "terminal.md");
         var steps = Step().Matches(await File.ReadAllTextAsync(path, TestContext.Current.CancellationToken));
-        Assert.Equal(["200", "500", "504", "200", "200", "", "504", "200"], steps.Select(step => step.Groups["status"].Value));
+        Assert.Equal(["", "200", "500", "504", "200", "200", "", "504", "200"], steps.Select(step => step.Groups["status"].Value));
 
         foreach (Match step in steps)
         {
