@@ -20,6 +20,9 @@ internal static class LabNames
     public const string NodeRole = "node";
     public const string ClusterLabel = "redis.io/cluster";
 
+    /// <summary>Tells a DemoApp that takes the lab's clusters for real ones that their data may be lost.</summary>
+    public const string DisposableLabel = "demoapp/disposable";
+
     public const string NodeContainer = "redis-enterprise-node";
     public const string BootstrapperContainer = "bootstrapper";
 

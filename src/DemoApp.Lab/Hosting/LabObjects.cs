@@ -25,6 +25,12 @@ internal sealed class LabObjects(
     private const string CustomResourceDefinitions = "apis/apiextensions.k8s.io/v1/customresourcedefinitions";
     private const string NetworkChaosDefinition = $"{ChaosResource.NetworkPlural}.{ChaosResource.Group}";
     private static readonly TimeSpan EstablishedPoll = TimeSpan.FromMilliseconds(20);
+    private static readonly Dictionary<string, string> RecLabels = new()
+    {
+        [LabNames.AppLabel] = LabNames.AppValue,
+        [LabNames.DisposableLabel] = "true",
+    };
+
     private readonly ManifestSender manifests = new(client);
 
     /// <returns>How the cluster serves RemoteClusterConfigurations.</returns>
@@ -48,7 +54,16 @@ internal sealed class LabObjects(
             remotes);
         await client.CustomObjects.CreateNamespacedCustomObjectAsync(
             Rec(), LabNames.RecGroup, LabNames.RecVersion, ns, LabNames.RecPlural, cancellationToken: ct).Unless(HttpStatusCode.Conflict);
+        await LabelRecAsync(ct);
         return await remotes;
+    }
+
+    /// <summary>The rec of an earlier release lacks the label.</summary>
+    private Task LabelRecAsync(CancellationToken ct)
+    {
+        var patch = new V1Patch(new { metadata = new { labels = RecLabels } }, V1Patch.PatchType.MergePatch);
+        return client.CustomObjects.PatchNamespacedCustomObjectAsync(
+            patch, LabNames.RecGroup, LabNames.RecVersion, ns, LabNames.RecPlural, rec, cancellationToken: ct);
     }
 
     /// <summary>Accounts first: admission refuses the pods of a deployment whose account is not there.</summary>
@@ -133,7 +148,7 @@ internal sealed class LabObjects(
     {
         apiVersion = $"{LabNames.RecGroup}/{LabNames.RecVersion}",
         kind = LabNames.RecKind,
-        metadata = new { name = rec, @namespace = ns, labels = new { app = LabNames.AppValue } },
+        metadata = new { name = rec, @namespace = ns, labels = RecLabels },
         spec = new
         {
             nodes = 3,

@@ -51,6 +51,16 @@ public abstract class StoredDataTests(
         Assert.Equal("true", answer.Succeeded().Output);
     }
 
+    [Theory]
+    [InlineData("demo-clustera")]
+    [InlineData("demo-clusterb")]
+    public async Task Rec_GetsTheLabelDisposable(string cluster)
+    {
+        var answer = await Program.KubectlAsync(
+            "--context", cluster, "-n", "redis", "get", "rec", "-l", "demoapp/disposable=true", "-o", "jsonpath={.items[*].metadata.name}");
+        Assert.Equal(cluster, answer.Succeeded().Output);
+    }
+
     [Fact]
     public async Task Definitions_AreUpgradedToDeadConnections() => (await Program.KubectlAsync(
         "create", "--dry-run=server", "-f", Path.Combine(Repository.Root, "k8s", "chaos", "testdb-dead-connections.yaml"))).Succeeded();
