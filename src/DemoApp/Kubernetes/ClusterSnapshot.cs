@@ -174,6 +174,9 @@ internal sealed record RecSnapshot(
     /// <summary>The state of a cluster whose operator replaces its pods one by one.</summary>
     public const string RollingUpdate = "RunningRollingUpdate";
 
+    /// <summary>With the value <c>true</c>, the owner of a rec says that all its data may be lost.</summary>
+    public const string DisposableLabel = "demoapp/disposable";
+
     /// <summary>The states of a cluster recovery, in order.</summary>
     public static ImmutableArray<string> RecoveryStates { get; } = ["RecoveryReset", "RecoveringFirstPod", "Initializing"];
 
@@ -204,6 +207,10 @@ internal sealed record RecSnapshot(
     /// <summary>Whether its nodes keep their files on volumes: without them nothing is left to recover from.</summary>
     [JsonIgnore]
     public bool IsPersistent { get; init; } = true;
+
+    /// <summary>Whether it has the <see cref="DisposableLabel"/>.</summary>
+    [JsonIgnore]
+    public bool IsDisposable { get; init; }
 
     /// <summary>status.licenseStatus.licenseState, verbatim; null where it is not known.</summary>
     [JsonIgnore]

@@ -8,6 +8,12 @@ namespace DemoApp.Kubernetes;
 /// <param name="IsActiveActive">Whether it replicates with databases of other clusters.</param>
 internal sealed record DatabaseSnapshot(string Name, bool IsPersistent, bool IsActiveActive)
 {
+    /// <summary>The resource's own word, which has the interval, such as <c>snapshotEvery12Hour</c>. Null without a resource.</summary>
+    public string? Persistence { get; init; }
+
+    /// <summary>The clusters that the REAADB lists, including this one.</summary>
+    public ImmutableArray<string> Participants { get; init; } = [];
+
     /// <summary>Whether each shard has a replica on another node, to take over when a pod is lost. Null if that is unknown.</summary>
     public bool? HasReplica { get; init; }
 
@@ -38,8 +44,11 @@ internal sealed record DatabaseSnapshot(string Name, bool IsPersistent, bool IsA
         // The operator disables persistence and replication by default.
         var persistence = redb?.Settings.Persistence ?? reaadb?.Settings.Persistence ?? "disabled";
         var isActiveActive = reaadb is not null || redb?.Settings.ActiveActive is not null;
+        var participants = (reaadb?.Spec?.ParticipatingClusters ?? []).Select(cluster => PlainText.Of(cluster?.Name));
         return new(PlainText.Of(name), IsPersistent: persistence != "disabled", isActiveActive)
         {
+            Persistence = PlainText.Of(persistence),
+            Participants = [.. participants.OfType<string>().Take(PlainText.Most)],
             HasReplica = redb?.Settings.Replication ?? reaadb?.Settings.Replication ?? false,
             IsPending = redb?.Status?.Status == "pending",
             IsInRecovery = redb?.Status?.Status == "recovery",

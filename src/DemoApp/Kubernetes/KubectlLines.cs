@@ -20,6 +20,9 @@ internal static partial class KubectlLines
     public static string RecoveryLine(this ClusterSnapshot cluster, bool isWindows) => cluster.PatchLine(
         "rec", cluster.Rec?.Name ?? cluster.Name, isWindows ? "spec: {clusterRecovery: true}" : """{"spec":{"clusterRecovery":true}}""");
 
+    public static string LabelLine(this ClusterSnapshot cluster) =>
+        cluster.Line("label", "rec", cluster.Rec?.Name ?? cluster.RecName, $"{RecSnapshot.DisposableLabel}=true");
+
     /// <summary>Returns a line that carries the object itself, because a manifest's file exists only in a checkout.</summary>
     /// <param name="json">The echo of zsh keeps an escaped quote, but changes other escapes, such as a line break's.</param>
     public static string ApplyLine(this ClusterSnapshot cluster, string json) =>

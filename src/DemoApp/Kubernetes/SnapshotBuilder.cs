@@ -112,6 +112,7 @@ internal static class SnapshotBuilder
             Generation = rec.Metadata.Generation,
             Nodes = rec.Spec?.Nodes,
             IsPersistent = rec.Spec?.PersistentSpec?.Enabled ?? true,
+            IsDisposable = rec.Metadata.Labels?.Contains(new(RecSnapshot.DisposableLabel, "true")) == true,
             License = PlainText.Of(rec.Status?.LicenseStatus?.LicenseState),
         };
 

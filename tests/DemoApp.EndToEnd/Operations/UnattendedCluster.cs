@@ -28,6 +28,7 @@ internal sealed class UnattendedCluster(DemoProgram lab) : IAsyncDisposable
         await cluster.KubectlAsync("create", "namespace", cluster.space);
         await cluster.CreateAsync(
             """{"apiVersion":"app.redislabs.com/v1","kind":"RedisEnterpriseCluster","metadata":{"name":"rec"},"spec":{"nodes":3}}""");
+        await cluster.KubectlAsync("label", "rec", "rec", "demoapp/disposable=true");
         await cluster.SetStatusAsync("rec/rec", """{"state":"Running","specStatus":"Valid"}""");
         foreach (var pod in (string[])["rec-0", "rec-1", "rec-2"])
         {

@@ -36,7 +36,8 @@ public sealed class WholeSnapshotTests
             {
                 Recs = Tables.Create<RecResource>(
                     """
-                    {"metadata":{"name":"rec","generation":7,"creationTimestamp":"2026-01-01T09:00:00Z"},
+                    {"metadata":{"name":"rec","generation":7,"creationTimestamp":"2026-01-01T09:00:00Z",
+                      "labels":{"demoapp/disposable":"true"}},
                      "spec":{"nodes":5,"clusterRecovery":true,"persistentSpec":{"enabled":false}},
                      "status":{"state":"RecoveryReset","specStatus":"Invalid","licenseStatus":{"licenseState":"Expired"}}}
                     """),
@@ -64,7 +65,11 @@ public sealed class WholeSnapshotTests
                 Redbs = Tables.Create<DatabaseResource>(
                     """{"metadata":{"name":"cache"},"spec":{"replication":true},"status":{"status":"pending"}}""",
                     """{"metadata":{"name":"orders"},"spec":{"persistence":"aofAlways"},"status":{"status":"recovery"}}"""),
-                Reaadbs = Tables.Create<DatabaseResource>("""{"metadata":{"name":"shopdb"},"status":{"replicationStatus":"down"}}"""),
+                Reaadbs = Tables.Create<DatabaseResource>(
+                    """
+                    {"metadata":{"name":"shopdb"},"spec":{"participatingClusters":[{"name":"east"},{"name":"west"}]},
+                     "status":{"replicationStatus":"down"}}
+                    """),
                 Chaos = Tables.Create<ChaosResource>(
                     """
                     {"metadata":{"name":"lag","creationTimestamp":"2026-01-01T11:00:00Z"},
@@ -83,6 +88,7 @@ public sealed class WholeSnapshotTests
                 Nodes = 5,
                 Generation = 7,
                 IsPersistent = false,
+                IsDisposable = true,
                 License = "Expired",
             },
             RecTable: new([], [[]]),
@@ -110,9 +116,15 @@ public sealed class WholeSnapshotTests
             NotAllowed = [new(new("watch", "app.redislabs.com", "redisenterpriseclusters"), "east", "databases", Allowed: false, null)],
             Databases =
             [
-                new("cache", IsPersistent: false, IsActiveActive: false) { HasReplica = true, IsPending = true },
-                new("orders", IsPersistent: true, IsActiveActive: false) { HasReplica = false, IsInRecovery = true },
-                new("shopdb", IsPersistent: false, IsActiveActive: true) { HasReplica = false, IsReplicationDown = true },
+                new("cache", IsPersistent: false, IsActiveActive: false) { Persistence = "disabled", HasReplica = true, IsPending = true },
+                new("orders", IsPersistent: true, IsActiveActive: false)
+                {
+                    Persistence = "aofAlways", HasReplica = false, IsInRecovery = true,
+                },
+                new("shopdb", IsPersistent: false, IsActiveActive: true)
+                {
+                    Persistence = "disabled", Participants = ["east", "west"], HasReplica = false, IsReplicationDown = true,
+                },
             ],
             Chaos = new(IsServed: true, MayCreate: false, HasClientPod: false,
             [

@@ -26,11 +26,20 @@ internal sealed record SiteState(ClusterSnapshot Cluster, TestdbHealth Health, S
             Connected = true,
             IsListed = true,
             ObservedAt = now,
-            Rec = new(name, "Running", "Valid", ClusterRecovery: false) { Nodes = 3, Generation = 7, License = "Valid" },
+            Rec = new(name, "Running", "Valid", ClusterRecovery: false)
+            {
+                Nodes = 3, Generation = 7, License = "Valid", IsDisposable = true,
+            },
             Pods = CreatePods(name, count: 3, ready: 3),
             Endpoints = [$"{name}:6379"],
             Route = TestdbRoute.Own,
-            Databases = [new("testdb", IsPersistent: true, IsActiveActive: true) { HasReplica = true, IsReplicating = true }],
+            Databases =
+            [
+                new("testdb", IsPersistent: true, IsActiveActive: true)
+                {
+                    Persistence = "aofEverySecond", HasReplica = true, Participants = ["a", "b"], IsReplicating = true,
+                },
+            ],
             Federations = [new(FederationProduct.Calico, "projectcalico.org", "v3")],
             Chaos = new(IsServed: true, MayCreate: true, HasClientPod: true, []),
             ReplicationAddress = $"{name}.example",
@@ -61,12 +70,15 @@ internal sealed record SiteState(ClusterSnapshot Cluster, TestdbHealth Health, S
         "standalone" => With(Database with { IsActiveActive = false, IsReplicating = false }),
         "not-replicating" => With(Database with { IsReplicating = false, IsReplicationDown = true }),
         "no-redb" => With(Cluster with { Databases = [] }),
-        "hosts" => With(Cluster with { Databases = Cluster.Databases.Add(new(value, true, false) { HasReplica = true }) }),
-        "hosts-replicated-cache" =>
-            With(Cluster with { Databases = Cluster.Databases.Add(new("cache", false, true) { IsReplicationDown = value == "down" }) }),
+        "declared-active-active" => With(new DatabaseSnapshot("testdb", false, true) { IsReplicating = true }),
+        "hosts" => With(Cluster with
+        {
+            Databases = Cluster.Databases.Add(new(value, true, false) { Persistence = "snapshotEvery12Hour", HasReplica = true }),
+        }),
         "hosts-cache" => With(Cluster with { Databases = Cluster.Databases.Add(new(value, false, false) { HasReplica = false }) }),
 
         // The rec
+        "unlabelled" => With(Rec with { IsDisposable = false }),
         "flag" => With(Rec with { ClusterRecovery = true }),
         "recovering" => With("flag", "").With("state", "RecoveringFirstPod").With("pods", "0").With("refused", ""),
         "state" => With(Rec with { State = value == "unset" ? null : value }),

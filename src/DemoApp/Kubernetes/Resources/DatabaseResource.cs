@@ -17,6 +17,8 @@ internal sealed record DatabaseSpec
 
     public DatabaseSpec? GlobalConfigurations { get; init; }
 
+    public V1LocalObjectReference?[]? ParticipatingClusters { get; init; }
+
     public string? Persistence { get; init; }
 
     public bool? Replication { get; init; }

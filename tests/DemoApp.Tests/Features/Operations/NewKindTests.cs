@@ -34,6 +34,17 @@ public sealed class NewKindTests
     }
 
     [Fact]
+    public void Kind_ThatDoesNotSayWhatItDisturbs_NeedsTheLabel_UnlessItReroutesOrHeals()
+    {
+        var unlabelled = Worlds.Of(Worlds.Seen("a") with { Rec = new("a", "Running", "Valid", ClusterRecovery: false) });
+
+        var allowed = Enum.GetValues<Intent>()
+            .Where(intent => OperationGuards.Draft(new UnknownRequest(new BareKind(intent)), unlabelled, stop: null).Refusal is null);
+
+        Assert.Equal(["Heal", "Reroute"], allowed.Select(intent => $"{intent}").Order());
+    }
+
+    [Fact]
     public void Intents_AreAllInTheTable() => Assert.Equal(Enum.GetNames<Intent>().Order(), Intents.Select(row => row.Data.Item1).Order());
 
     [Fact]

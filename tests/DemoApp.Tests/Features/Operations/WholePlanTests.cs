@@ -16,7 +16,7 @@ public sealed class WholePlanTests
         var idle = new OperationStep("b", "idle", "b: nothing to do", "kubectl delete") { Needs = [delete], Act = Accept, IsIdle = true };
         var wait = new OperationStep("c", "wait", "c: wait", "kubectl wait");
         var later = new OperationStep("d", "later", "d: later") { Needs = [new("create", "", "pods", "rec-1", "exec")], Act = Accept };
-        var refusal = OperationRefusal.Unconfirmed("Last cluster", "No other cluster serves.", cluster: "a", typed: null, "break it");
+        var refusal = OperationRefusal.Unconfirmed([new("Last cluster", "a", "No other cluster serves.", "break it")], typed: null);
         var draft = new OperationDraft(["a"], [write, idle, wait], ["The pods restart.", PlanLine.Warning("It takes a minute.")], refusal)
         {
             Starts = [later],

@@ -45,66 +45,10 @@ internal static class DataSource
     public static DatabaseSnapshot[] OtherDatabases(ClusterSnapshot cluster) =>
         [.. cluster.Databases.Where(database => database.Name != cluster.Database)];
 
-    /// <summary>Returns the cluster's databases that have no persistence, and no peer that could send their data again.</summary>
-    /// <param name="broken">All clusters that go down, this one included.</param>
-    public static DatabaseSnapshot[] LostInOutage(ClusterSnapshot cluster, IEnumerable<ClusterSnapshot> broken, ObservedState world)
-    {
-        var hasPeerLeft = ImpactSummary.Left(broken.Select(other => other.Name), world).Any(other => ArePeers(cluster, other));
-        return [.. cluster.Databases.Where(database => !database.IsPersistent && !HasCopy(database))];
-
-        // The peers of another application's database may be in clusters that DemoApp does not know.
-        bool HasCopy(DatabaseSnapshot database) => database.Name == cluster.Database
-            ? database.IsReplicating && hasPeerLeft
-            : database is { IsActiveActive: true, IsReplicationDown: false };
-    }
-
-    /// <summary>Returns the databases whose only copy is in the memory of one pod.</summary>
-    public static DatabaseSnapshot[] LostWithTheirPod(ClusterSnapshot cluster) =>
-        [.. cluster.Databases.Where(database => database is { HasReplica: false, IsPersistent: false, IsActiveActive: false })];
-
     /// <summary>Says what a resync costs. On real clusters that is a warning, because their data is valuable.</summary>
     public static PlanLine ResyncLoss(ObservedState world) => world.IsLab
         ? "Writes from just before the outage that were not replicated yet are lost."
         : PlanLine.Warning("writes from just before the outage that were not replicated yet are lost.");
-
-    /// <summary>Warns about data that is lost with these clusters' pods, and about other databases that stop too.</summary>
-    public static IEnumerable<PlanLine> Warnings(IReadOnlyCollection<ClusterSnapshot> broken, ObservedState world)
-    {
-        foreach (var cluster in broken)
-        {
-            var emptied = LostInOutage(cluster, broken, world);
-            if (Database(cluster) is null && !world.IsLab)
-            {
-                yield return PlanLine.Warning(
-                    $"no REDB or REAADB named {cluster.Database} is visible in {cluster.Name}. If the database has no "
-                    + "persistence, all its data is lost.");
-            }
-            else if (emptied.Contains(Database(cluster)))
-            {
-                yield return PlanLine.Warning($"{Wording.Database(cluster)} has no persistence. All its data is lost.");
-            }
-
-            var others = OtherDatabases(cluster);
-            if (others.Length > 0)
-            {
-                yield return PlanLine.Warning(
-                    $"{cluster.Name} also hosts {Names(others)}, which {(others.Length == 1 ? "stops" : "stop")} too.");
-            }
-            if (others.Intersect(emptied).ToArray() is { Length: > 0 } lost)
-            {
-                yield return PlanLine.Warning(
-                    $"{Names(lost)} {(lost.Length == 1 ? "has" : "have")} no persistence and will come back empty.");
-            }
-        }
-
-        // DemoApp cannot see databases whose REDB is in another namespace, or that were made in Redis' UI.
-        if (!world.IsLab)
-        {
-            yield return PlanLine.Warning(
-                "every database on the Redis Enterprise cluster stops, including those of other namespaces and those made in its UI. "
-                    + "Databases without persistence come back empty.");
-        }
-    }
 
     public static string Names(IEnumerable<DatabaseSnapshot> databases) => Wording.List(databases.Select(database => database.Name));
 

@@ -52,7 +52,7 @@ internal static class QuorumLosses
         };
         if (loss == QuorumLoss.None)
         {
-            return [.. effect, .. UnreplicatedWarning(cluster)];
+            return [.. effect];
         }
         return
         [
@@ -60,7 +60,7 @@ internal static class QuorumLosses
             .. PlanLine.If(
                 !world.IsLab, PlanLine.Warning("without a quorum, the pods may stay in Terminating until you force their deletion.")),
             ImpactSummary.Of([cluster.Name], world),
-            .. DataSource.Warnings([cluster], world),
+            .. BreakPlan.WarnOfOtherDatabases(world),
         ];
     }
 
@@ -70,9 +70,6 @@ internal static class QuorumLosses
         false => $"{cluster.Database} has no replica. If a deleted pod hosts it, attendees will see errors until it has restarted.",
         null => $"No resource says whether {cluster.Database} has a replica. Without one, attendees may see errors until it has restarted.",
     };
-
-    private static IEnumerable<PlanLine> UnreplicatedWarning(ClusterSnapshot cluster) => DataSource.LostWithTheirPod(cluster)
-        .Select(database => PlanLine.Warning($"{database.Name} has neither a replica nor persistence, and may lose all its data."));
 
     private static int Left(Quorum quorum, IReadOnlyDictionary<string, string> killed) =>
         quorum.Pods.Count(pod => pod.IsReady && !killed.ContainsKey(pod.Name));

@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using DemoApp.Features.Diagnosis;
+using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
 
@@ -19,12 +21,15 @@ internal static class RecoverySteps
         $"the operator in {cluster.Name} did not start the recovery within {Wording.Duration(OperatorTimeout)}. It may still do so later, "
             + $"unless you set spec.clusterRecovery back to false. See {NodeLoss.DescribeLine(cluster)}");
 
-    /// <summary>Returns the risks of the recoveries that a reset would start, at once or when it has waited for the quorum.</summary>
-    public static BreakRisk[] Risks(ObservedState world) =>
-        BreakRisks.OfRecovery([.. world.Clusters.Where(cluster => MayRecover(cluster, world))], world);
+    /// <summary>Returns whether a reset would start a recovery, at once or when it has waited for the quorum.</summary>
+    public static bool MayRecover(ClusterSnapshot cluster, ObservedState world)
+    {
+        var hasNoQuorum = NodeLoss.IsLost(cluster, world) || NodeLoss.IsInGrace(cluster, world);
+        return hasNoQuorum && BreakGuard.OfRecovery(cluster) is null;
+    }
 
-    /// <param name="isConfirmed">Whether a person has accepted that a recovery of this cluster loses data.</param>
-    public static IEnumerable<OperationStep> Of(ClusterSnapshot cluster, bool isConfirmed, ObservedState world)
+    /// <param name="marks">The reset's marks, which have its confirmation.</param>
+    public static IEnumerable<OperationStep> Of(ClusterSnapshot cluster, ImmutableDictionary<string, string> marks, ObservedState world)
     {
         var name = cluster.Name;
         var isLost = NodeLoss.IsLost(cluster, world);
@@ -38,7 +43,7 @@ internal static class RecoverySteps
             IsIdle = !isLost,
             IsConditional = NodeLoss.IsInGrace(cluster, world) || world.Breaking.Contains(name),
             Needs = AccessNeeds.PatchRec(cluster.Rec?.Name ?? name),
-            Act = (context, ct) => RecoverIfLostAsync(name, isConfirmed, context, ct),
+            Act = (context, ct) => RecoverIfLostAsync(name, marks, context, ct),
 
             // The cluster stops counting as lost once the watch has seen the patch.
             Check = (now, wasPatched) =>
@@ -95,19 +100,13 @@ internal static class RecoverySteps
             : $"{missing}. Reset waits for it. If it is still missing after {Wording.Duration(NodeLoss.Grace)}, "
                 + "or the rec reports Error with no node ready, reset starts a cluster recovery, which recreates every pod, and "
                 + "repairs the database.";
-        return [action, .. DataSource.Warnings([cluster], world)];
+        return [action, .. BreakPlan.WarnOfOtherDatabases(world)];
     }
 
     /// <summary>Returns whether the rec is down without a recovery or a lost quorum, like one that never came up.</summary>
     public static bool IsStalled(ClusterSnapshot cluster, ObservedState world) =>
         cluster.Rec is { IsUp: false, IsStartingPods: false, SpecStatus: not "Invalid" } && !NodeLoss.IsInError(cluster)
         && !world.Answers(cluster.Name);
-
-    private static bool MayRecover(ClusterSnapshot cluster, ObservedState world)
-    {
-        var hasNoQuorum = NodeLoss.IsLost(cluster, world) || NodeLoss.IsInGrace(cluster, world);
-        return hasNoQuorum && BreakGuard.OfRecovery(cluster) is null;
-    }
 
     private static StepProgress CheckQuorum(ClusterSnapshot cluster, ObservedState world)
     {
@@ -120,7 +119,8 @@ internal static class RecoverySteps
         return StepProgress.Goes($"{quorum.Ready} of {quorum.Size} pods ready");
     }
 
-    private static async Task<StepProgress> RecoverIfLostAsync(string name, bool isConfirmed, StepContext context, CancellationToken ct)
+    private static async Task<StepProgress> RecoverIfLostAsync(
+        string name, ImmutableDictionary<string, string> marks, StepContext context, CancellationToken ct)
     {
         var cluster = context.World.Cluster(name);
         if (!NodeLoss.IsLost(cluster, context.World))
@@ -131,9 +131,10 @@ internal static class RecoverySteps
         {
             return StepProgress.Failed(refusal.Detail);
         }
-        if (!isConfirmed && Risks(context.World).FirstOrDefault(found => found.Cluster == name) is { } risk)
+        if (!DisposableGuard.Allows(cluster, marks, context.World))
         {
-            var reason = $"{risk.Text} No pod was deleted. To go ahead, reset again, and confirm with its name (\"confirm\": \"{name}\")";
+            var reason = $"{name} has lost its quorum and is not labelled as disposable, so no pod was deleted. To recover it, reset "
+                + $"again, and confirm with its name (\"confirm\": \"{name}\")";
             return StepProgress.Failed(reason) with { Facts = StepFacts.Blocked.Of(true) };
         }
         await context.Commands.Rec.RecoverAsync(ct);

@@ -11,15 +11,28 @@ internal sealed record OperationRefusal(int Status, string Title, string Detail,
     public string? Confirm { get; private init; }
 
     /// <summary>Why the confirmation is needed.</summary>
-    public string? Risk { get; init; }
+    public string? Risk { get; private init; }
 
-    /// <summary>Asks for a cluster's name, unless it was typed.</summary>
-    /// <param name="action">Completes "To …, confirm with its name".</param>
-    public static OperationRefusal? Unconfirmed(string title, string risk, string cluster, string? typed, string action)
+    /// <summary>A request carries only one confirmation, so one refusal names all risks, and asks for the last one's cluster.</summary>
+    /// <returns>Null if there is no risk, or if that name was typed.</returns>
+    public static OperationRefusal? Unconfirmed(IReadOnlyList<OperationRisk> risks, string? typed)
     {
-        var mistake = string.IsNullOrEmpty(typed) ? "" : $"'{typed}' is not its name. ";
-        var advice = $"To {action}, confirm with its name (\"confirm\": \"{cluster}\").";
-        return typed == cluster ? null : Conflict(title, $"{risk} {mistake}{advice}") with { Confirm = cluster, Risk = risk };
+        if (risks is not [.., var last] || typed == last.Cluster)
+        {
+            return null;
+        }
+
+        var text = Join(risks.Select(risk => risk.Text));
+        var mistake = string.IsNullOrEmpty(typed) ? null : $"'{typed}' is not its name.";
+        var advice = $"To {last.Action}, confirm with its name (\"confirm\": \"{last.Cluster}\").";
+        var remedies = risks.Select(risk => risk.Remedy).ToArray();
+        return Conflict(risks[0].Title, Join([text, last.Impact, mistake, advice, .. remedies])) with
+        {
+            Confirm = last.Cluster,
+            Risk = Join([text, .. remedies]),
+        };
+
+        static string Join(IEnumerable<string?> sentences) => string.Join(' ', sentences.OfType<string>());
     }
 
     public static OperationRefusal Malformed(string detail) => new(400, "Malformed request", detail);

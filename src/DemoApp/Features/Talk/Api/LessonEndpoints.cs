@@ -58,7 +58,7 @@ internal static class LessonEndpoints
         }
 
         var body = await http.Request.OptionalBodyAsync<LessonBody>();
-        var request = new LessonRequest(id, body?.Cluster);
+        var request = new LessonRequest(id, body?.Cluster, body?.Confirm);
         var caller = OperationEndpoints.Caller(http);
         if (validateOnly == true)
         {
@@ -116,5 +116,6 @@ internal static class LessonEndpoints
 internal sealed record LessonsView(ImmutableArray<LessonOffer> Offers, string? Next, LessonView? Current);
 
 /// <param name="Cluster">The cluster that fails. By default it is that of the last outage, or else the first.</param>
+/// <param name="Confirm">The cluster's name, if the lesson was refused with <c>confirm</c>.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-internal sealed record LessonBody(string? Cluster = null);
+internal sealed record LessonBody(string? Cluster = null, string? Confirm = null);

@@ -47,13 +47,17 @@ internal sealed record LessonMenu(ImmutableArray<LessonOffer> Offers, string? Ne
         LessonOffer Offer(LessonScript script)
         {
             var request = new LessonRequest(script.Id, cluster.Name);
-            var unavailable = LessonKind.WhyNever(script, cluster, world) ?? OperationGuards.Draft(request, world, stop).Refusal?.Detail;
+            var unavailable = LessonKind.WhyNever(script, cluster, world) ?? WhyRefused(request);
             return new(script.Id, script.Title, unavailable)
             {
                 Played = played.Contains(script.Id),
                 Action = unavailable is null ? new(StepNames.Play, script.Title, request) : null,
             };
         }
+
+        // A missing confirmation does not count, because the console asks for it.
+        string? WhyRefused(LessonRequest request) =>
+            OperationGuards.Draft(request, world, stop).Refusal is { Confirm: null } refusal ? refusal.Detail : null;
 
         // Every page already shows the emergency stop with its reason.
         string WhyNone(LessonOffer offer) => stop is null ? offer.Unavailable! : "Lessons cannot start during the emergency stop.";

@@ -17,7 +17,7 @@ internal sealed record LessonScript(string Id, string Title, string Summary)
     public static readonly LessonStep UndoFailover = new("undo-failover", "undo the failover", StepGoal.Operation)
     {
         Caption = ("First, the failover is undone.", "Every shop returns to the database in its own cluster."),
-        Request = (_, world) => HasFailoverToUndo(world) ? ResetKind.Request : null,
+        Request = (_, _, world) => HasFailoverToUndo(world) ? ResetKind.Request : null,
     };
 
     public static ImmutableArray<LessonScript> All { get; } = [LoseOnePod(), BreakPrepared(), CutTheLink()];
@@ -56,7 +56,7 @@ internal sealed record LessonScript(string Id, string Title, string Summary)
     public static bool HasFailoverToUndo(ObservedState world) => world.Routes.Any(route => route.Service != TestdbRoute.Own);
 
     public OperationRequest Failure(string cluster, ObservedState world) =>
-        Steps.Single(step => step.Id == FailureStep).Request!(cluster, world)!;
+        Steps.Single(step => step.Id == FailureStep).Request!(cluster, null, world)!;
 
     private static LessonScript LoseOnePod() =>
         new("lose-one-pod", "Lose one pod", "One database pod is deleted. The others keep the quorum, and it returns without a person.")
@@ -66,7 +66,7 @@ internal sealed record LessonScript(string Id, string Title, string Summary)
                 new(FailureStep, "delete one pod, and wait until it is back", StepGoal.Operation)
                 {
                     Caption = ("One pod is lost. The others are a quorum.", "They take over, and the pod returns without a person."),
-                    Request = (cluster, _) => new KillPodsRequest(cluster, Pods: 1),
+                    Request = (cluster, confirm, _) => new KillPodsRequest(cluster, Pods: 1, confirm),
                 },
             ],
             Explains = incident => incident is { Recovery: false, LostPods: <= 1, Faults: [] },
@@ -81,20 +81,20 @@ internal sealed record LessonScript(string Id, string Title, string Summary)
                 new("failover", "set up the failover", StepGoal.Operation)
                 {
                     Caption = ("This time, the failover comes first.", "The shop gets a route to another cluster before anything breaks."),
-                    Request = (cluster, world) => FederateKind.Failovers(cluster, world).FirstOrDefault(),
+                    Request = (cluster, _, world) => FederateKind.Failovers(cluster, world).FirstOrDefault(),
                 },
                 new(FailureStep, "break the cluster, and wait until its pods are back", StepGoal.Operation)
                 {
                     Caption = ("The same break, with the failover in place.", "All database pods are deleted again. Refresh the shop."),
-                    Request = (cluster, _) => new BreakRequest([cluster], TimeLimit: "600", Then: RepairKind.Id),
+                    Request = (cluster, confirm, _) => new BreakRequest([cluster], confirm, TimeLimit: "600", Then: RepairKind.Id),
                 },
                 new("hold", "let the room look", StepGoal.Hold) { Seconds = 5 },
                 new("repair", "repair the database", StepGoal.Operation)
                 {
                     Caption = ("The repair needs no hurry.", "The shop's route still includes another cluster."),
-                    Request = (cluster, world) => world.Serves(cluster) ? null : new RepairRequest(cluster),
+                    Request = (cluster, confirm, world) => world.Serves(cluster) ? null : new RepairRequest(cluster, confirm),
                 },
-                new("reset", "undo the failover again", StepGoal.Operation) { Request = (_, _) => ResetKind.Request },
+                new("reset", "undo the failover again", StepGoal.Operation) { Request = (_, _, _) => ResetKind.Request },
             ],
             WhyNever = (cluster, world) => FederateKind.Failovers(cluster.Name, world).Any() ? null : "It needs a second cluster.",
             Explains = incident => incident.Faults is [],
@@ -115,7 +115,8 @@ internal sealed record LessonScript(string Id, string Title, string Summary)
                 },
                 new(FailureStep, "cut the replication link", StepGoal.Operation)
                 {
-                    Request = (cluster, world) => new FaultRequest(EndsOfLink(cluster, world), NetworkFaults.LinkCut, TimeLimit: "120"),
+                    Request = (cluster, confirm, world) =>
+                        new FaultRequest(EndsOfLink(cluster, world), NetworkFaults.LinkCut, confirm, TimeLimit: "120"),
                     Counting = Counting.Read,
                 },
                 new(ApartStep, "count visits while the link is cut", StepGoal.Hold)
@@ -127,7 +128,7 @@ internal sealed record LessonScript(string Id, string Title, string Summary)
                 new("end-fault", "restore the link", StepGoal.Operation)
                 {
                     Caption = ("The link returns.", "Each database now sends what the others have missed."),
-                    Request = (cluster, world) => new EndFaultRequest(EndsOfLink(cluster, world), NetworkFaults.LinkCut),
+                    Request = (cluster, _, world) => new EndFaultRequest(EndsOfLink(cluster, world), NetworkFaults.LinkCut),
                     Counting = Counting.Read,
                 },
                 new("meet", "wait until the counts meet", StepGoal.CountsMeet) { Counting = Counting.Read },
@@ -165,8 +166,8 @@ internal sealed record LessonStep(string Id, string Name, StepGoal Goal)
     /// <summary>What the room reads from this step on.</summary>
     public (string Headline, string Text)? Caption { get; init; }
 
-    /// <summary>Returns the operation that the step starts in a cluster, or null if it is not needed.</summary>
-    public Func<string, ObservedState, OperationRequest?>? Request { get; init; }
+    /// <summary>Returns the operation that the step starts in a cluster, given the confirmation; null if it is not needed.</summary>
+    public Func<string, string?, ObservedState, OperationRequest?>? Request { get; init; }
 
     /// <summary>How long a hold lasts at the pace of real clusters.</summary>
     public int Seconds { get; init; }

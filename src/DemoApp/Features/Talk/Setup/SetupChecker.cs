@@ -68,6 +68,11 @@ internal sealed class SetupChecker(ObservedStates states, OperationAccess access
         }
 
         var hasRec = isApiUsable && cluster.Rec is not null;
+        if (hasRec && !world.IsLab)
+        {
+            yield return SetupRules.Label(cluster, world);
+        }
+
         if (hasRec)
         {
             yield return await CheckPermissionsAsync(name, Act.Break, "break the cluster", new BreakRequest([name]).Draft(world), ct);

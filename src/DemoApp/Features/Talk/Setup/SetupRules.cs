@@ -61,6 +61,15 @@ internal static class SetupRules
         return new(cluster.Name, "rec", Pass, summary);
     }
 
+    public static SetupCheck Label(ClusterSnapshot cluster, ObservedState world)
+    {
+        if (DisposableGuard.FindRisk([cluster], world) is { } risk)
+        {
+            return new(cluster.Name, "disposable", Warn, risk.Text, risk.Remedy);
+        }
+        return new(cluster.Name, "disposable", Pass, "The rec is labelled as disposable, so DemoApp asks nothing about its data.");
+    }
+
     /// <param name="purpose">Completes "DemoApp is allowed to …".</param>
     public static SetupCheck Permissions(string? cluster, string act, string purpose, AccessReview review)
     {

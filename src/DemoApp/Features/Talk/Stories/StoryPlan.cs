@@ -37,7 +37,7 @@ internal static class StoryPlan
             $"Fail over: {away}",
             $"Repair: the database in {name} is recovered.{Time(Act.Repair, world)}",
             $"Reset: every shop returns to its local database.{Time(Act.Reset, world)}",
-            .. DataSource.Warnings([cluster], world),
+            .. BreakPlan.WarnOfOtherDatabases(world),
             .. PlanLine.If(!world.IsLab && DataSource.Of(cluster, world).Length > 0, DataSource.ResyncLoss(world)),
             .. LimitGuard.Plan(request.Break.Limit, [cluster], world),
             .. Length(request, world),

@@ -1,3 +1,4 @@
+using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;
 
@@ -22,7 +23,8 @@ internal sealed record StorySettings(string Cluster, TimeSpan? Pause, bool Repea
     /// <summary>Returns the story's reset. The confirmation at the start was about one cluster, so it covers no other one's data.</summary>
     public ResetRequest Reset(ObservedState world)
     {
-        var isCovered = RecoverySteps.Risks(world).All(risk => risk.Cluster == Break.Confirm);
+        var others = ResetKind.FindDisturbed(world).Where(cluster => cluster != Break.Confirm).Select(world.Cluster);
+        var isCovered = others.All(cluster => DisposableGuard.IsDisposable(cluster, world));
         return isCovered ? new(Break.Confirm) : ResetKind.Request;
     }
 }

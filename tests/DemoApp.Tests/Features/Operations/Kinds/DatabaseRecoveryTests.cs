@@ -60,7 +60,7 @@ public sealed class DatabaseRecoveryTests
         using var api = new ClusterApi(server.Config, new TestClock());
         await using var services = new ServiceCollection().BuildServiceProvider();
         var cluster = Worlds.Seen("a");
-        return await new DatabaseRecovery(cluster, new(Worlds.Of(cluster), api.Commands, services)).RunAsync(Ct);
+        return await new DatabaseRecovery(cluster, new(Worlds.Of(cluster), api.Commands, services), mayResync: true).RunAsync(Ct);
     }
 
     private static async Task ExecAsync(HttpContext http, string output, bool succeeds)

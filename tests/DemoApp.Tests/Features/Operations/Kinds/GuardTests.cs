@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
@@ -89,5 +90,5 @@ public sealed class GuardTests
             n => new PodSnapshot($"a-{n}", "2/2", "Running", "0", "1m", null) { Uid = $"{n}", IsNode = true })];
 
     private static OperationDraft Kill(ObservedState world, int pods, string? confirm = null) =>
-        new KillPodsKind().Draft(new KillPodsRequest(Cluster: "a", Pods: pods, Confirm: confirm), world);
+        OperationGuards.Draft(new KillPodsRequest(Cluster: "a", Pods: pods, Confirm: confirm), world, stop: null);
 }

@@ -43,7 +43,7 @@ public sealed class ScaleKindTests
     {
         var world = Of(Nodes(3)) with { IsLab = isLab };
         var rejected = Of(Nodes(3) with { Rec = Nodes(3).Rec! with { Nodes = 7, SpecStatus = "Invalid" } }) with { IsLab = isLab };
-        var draft = Draft(7, world, "a");
+        var draft = Draft(7, world);
 
         string[] messages =
         [
@@ -62,17 +62,9 @@ public sealed class ScaleKindTests
         Assert.Null(Draft(3, Of(Nodes(5)) with { CanRemoveNodes = true }).Refusal);
     }
 
-    [Theory]
-    [InlineData(null, "a")]
-    [InlineData("b", "a")]
-    [InlineData("a", null)]
-    public void Draft_ToMoreNodesThatCannotBeRemoved_SaysThatItIsFinalAndAsksForTheName(string? typed, string? asked)
-    {
-        var draft = Draft(5, Of(Nodes(3)), typed);
-
-        Assert.Equal((asked, asked is null), (draft.Refusal?.Confirm, draft.Refusal is null));
-        Assert.Contains(draft.WillHappen, sentence => sentence.Contains("cannot be undone", StringComparison.Ordinal));
-    }
+    [Fact]
+    public void Draft_ToMoreNodesThatCannotBeRemoved_SaysThatItIsFinal() =>
+        Assert.Contains(Draft(5, Of(Nodes(3))).WillHappen, sentence => sentence.Contains("cannot be undone", StringComparison.Ordinal));
 
     [Fact]
     public void Draft_OfASizeThatTheOperatorRejects_FailsAndAllowsOnlyTheWayBack()
@@ -80,8 +72,8 @@ public sealed class ScaleKindTests
         var cluster = Nodes(3);
         var rejected = Of(cluster with { Rec = cluster.Rec! with { Nodes = 7, SpecStatus = "Invalid" } });
 
-        Assert.True(Draft(7, Of(cluster), "a").Steps[1].Check!(rejected, true).HasFailed);
-        Assert.Equal("Invalid spec", Draft(5, rejected, "a").Refusal?.Title);
+        Assert.True(Draft(7, Of(cluster)).Steps[1].Check!(rejected, true).HasFailed);
+        Assert.Equal("Invalid spec", Draft(5, rejected).Refusal?.Title);
         Assert.Null(Draft(3, rejected).Refusal);
     }
 
@@ -109,6 +101,6 @@ public sealed class ScaleKindTests
         };
     }
 
-    private static OperationDraft Draft(int nodes, ObservedState world, string? confirm = null) =>
-        new ScaleKind().Draft(new ScaleRequest(Cluster: "a", Confirm: confirm, Nodes: nodes), world);
+    private static OperationDraft Draft(int nodes, ObservedState world) =>
+        new ScaleKind().Draft(new ScaleRequest(Cluster: "a", Nodes: nodes), world);
 }
