@@ -1058,6 +1058,7 @@ export interface components {
         };
         LessonBody: {
             cluster?: string | null;
+            confirm?: string | null;
         };
         LessonFigure: {
             id: string;
