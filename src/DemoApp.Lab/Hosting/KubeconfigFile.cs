@@ -16,6 +16,13 @@ internal static class KubeconfigFile
     public static string Compose(LabAuthority authority, IReadOnlyList<LabClusterAddress> clusters) =>
         Compose(clusters, GetServer, authority.AuthorityPem, new(authority.Token, authority.ViewerToken));
 
+    /// <summary>Recognizes the lab's kubeconfig by its two users, which also remain when kubectl rewrites the file.</summary>
+    public static bool IsOwn(string kubeconfig)
+    {
+        var lines = kubeconfig.Split('\n', StringSplitOptions.TrimEntries);
+        return lines.Contains($"- name: {Presenter}") && lines.Contains($"- name: {Viewer}");
+    }
+
     public static string GetServer(LabClusterAddress cluster) => cluster.KubernetesApi.GetLeftPart(UriPartial.Authority);
 
     /// <param name="authorityPem">Null if the servers have a certificate that the system trusts.</param>

@@ -13,6 +13,16 @@ public sealed class SessionFileTests : IDisposable
     private string FilePath => Path.Combine(folder, SessionFile.Name);
 
     [Fact]
+    public void Reset_WithAFileOfAnotherProgram_LeavesIt()
+    {
+        File.WriteAllText(FilePath, """["my sessions"]""");
+
+        _ = new SessionFile(FilePath, reset: true, clock, NullLogger.Instance);
+
+        Assert.Equal("""["my sessions"]""", File.ReadAllText(FilePath));
+    }
+
+    [Fact]
     public void File_OpenedAgain_HoldsTheSecretAndTheSignOutsThatStillCount()
     {
         var first = Open();

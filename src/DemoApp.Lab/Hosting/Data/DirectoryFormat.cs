@@ -11,7 +11,7 @@ namespace DemoApp.Lab.Hosting.Data;
 internal static class DirectoryFormat
 {
     public const int Newest = 1;
-    private const string VersionFile = "format";
+    public const string VersionFile = "format";
 
     /// <summary>Only reads, so that the data of a newer release stays unchanged.</summary>
     /// <param name="directory">The value of Lab:DataDirectory.</param>
@@ -37,6 +37,8 @@ internal static class DirectoryFormat
             }
         }
     }
+
+    public static bool HasVersion(string root) => Read(Path.Combine(root, VersionFile)) is not null;
 
     public static void WriteVersion(string root)
     {

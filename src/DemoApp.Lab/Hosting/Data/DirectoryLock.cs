@@ -7,7 +7,7 @@ namespace DemoApp.Lab.Hosting.Data;
 /// <summary>Locks the data directory against other processes until it is disposed or this process ends.</summary>
 internal sealed class DirectoryLock : IDisposable
 {
-    private const string FileName = "lock";
+    public const string FileName = "lock";
 
     private readonly FileStream file;
 

@@ -16,15 +16,22 @@ internal sealed record LabAuthority(
     string AuthorityPem, X509Certificate2 Server, string Token, string ViewerToken, string ServiceAccountKey)
 {
     public const string AuthorityFile = "ca.pem";
+    public const string TokenFile = "token";
+    public const string ViewerTokenFile = "viewer-token";
 
     private const string AuthorityKeyFile = "ca.key";
     private const string ServerFile = "server.pem";
     private const string ServerKeyFile = "server.key";
+    private const string AccountKeyFile = "sa.key";
     private static readonly TimeSpan Margin = TimeSpan.FromDays(30);
 
     /// <summary>What a bearer token is made of (RFC 6750).</summary>
     private static readonly SearchValues<char> TokenLetters =
         SearchValues.Create("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-._~+/=");
+
+    /// <summary>The names of all files in pki/.</summary>
+    public static IReadOnlyList<string> Files { get; } =
+        [AuthorityFile, AuthorityKeyFile, ServerFile, ServerKeyFile, TokenFile, ViewerTokenFile, AccountKeyFile];
 
     /// <exception cref="IOException">The directory cannot be read or written.</exception>
     public static LabAuthority LoadOrCreate(LabDirectory directory, DateTimeOffset now)
@@ -41,8 +48,8 @@ internal sealed record LabAuthority(
     }
 
     private static LabAuthority Whole(PkiFiles files, X509Certificate2 authority, X509Certificate2 server) => new(
-        authority.ExportCertificatePem(), ForServing(server), files.ReadOrCreate("token", AsToken, NewToken),
-        files.ReadOrCreate("viewer-token", AsToken, NewToken), files.ReadOrCreate("sa.key", AsKey, NewKey));
+        authority.ExportCertificatePem(), ForServing(server), files.ReadOrCreate(TokenFile, AsToken, NewToken),
+        files.ReadOrCreate(ViewerTokenFile, AsToken, NewToken), files.ReadOrCreate(AccountKeyFile, AsKey, NewKey));
 
     private static X509Certificate2? ReadAuthority(PkiFiles files, DateTimeOffset now)
     {

@@ -8,9 +8,11 @@ namespace DemoApp.Lab.Hosting.Data;
 /// </summary>
 internal sealed class LabDirectory : IDisposable
 {
+    public const string Clusters = "clusters";
+    public const string Pki = "pki";
+    public const string KubeconfigName = "kubeconfig";
+
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-    private const string Clusters = "clusters";
-    private const string Pki = "pki";
 
     private readonly DirectoryLock guard;
     private readonly List<string> damage = [];
@@ -23,12 +25,14 @@ internal sealed class LabDirectory : IDisposable
 
     public string Root { get; }
 
-    public string Kubeconfig => Path.Combine(Root, "kubeconfig");
+    public string Kubeconfig => Path.Combine(Root, KubeconfigName);
 
     /// <summary>What was damaged and is made anew, a sentence each.</summary>
     public IReadOnlyList<string> Damage => damage;
 
-    /// <exception cref="LabConfigurationException">It cannot be written, another program uses it, or a newer one wrote it.</exception>
+    /// <exception cref="LabConfigurationException">
+    /// It cannot be written, another program uses it, a newer one wrote it, or the lab would overwrite a user's files.
+    /// </exception>
     public static LabDirectory Open(LabOptions options)
     {
         DirectoryLock? guard = null;
@@ -37,14 +41,15 @@ internal sealed class LabDirectory : IDisposable
             // A running lab replaces its files, so reading their formats could fail with a misleading error.
             DirectoryLock.ThrowIfHeld(options.DataDirectory);
             DirectoryFormat.Check(options.DataDirectory);
+            DirectoryOwnership.Check(options.DataDirectory);
             guard = DirectoryLock.Acquire(options.DataDirectory);
             var directory = new LabDirectory(Path.GetFullPath(options.DataDirectory), guard);
+            DirectoryFormat.WriteVersion(directory.Root);
             if (options.Reset)
             {
                 directory.Empty();
             }
 
-            DirectoryFormat.WriteVersion(directory.Root);
             return directory;
         }
         catch (Exception e)
@@ -103,14 +108,15 @@ internal sealed class LabDirectory : IDisposable
 
     private void Empty()
     {
-        foreach (var folder in new[] { Clusters, Pki })
+        File.Delete(Kubeconfig);
+        foreach (var cluster in DirectoryOwnership.FindOwnClusters(Root).ToList())
         {
-            if (Directory.Exists(Path.Combine(Root, folder)))
-            {
-                Directory.Delete(Path.Combine(Root, folder), recursive: true);
-            }
+            Directory.Delete(cluster, recursive: true);
         }
 
-        File.Delete(Kubeconfig);
+        foreach (var file in DirectoryOwnership.FindOwnPkiFiles(Root))
+        {
+            File.Delete(file);
+        }
     }
 }

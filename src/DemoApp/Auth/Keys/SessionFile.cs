@@ -24,11 +24,12 @@ internal sealed partial class SessionFile
     private bool isSaved;
 
     /// <param name="path">The file, or null to keep everything in memory.</param>
-    /// <param name="reset">Discards the stored secret and sign-outs.</param>
+    /// <param name="reset">Discards the stored secret and sign-outs. An unreadable file may be somebody else's, so it stays.</param>
     public SessionFile(string? path, bool reset, TimeProvider time, ILogger logger)
     {
         (this.path, this.time, this.logger, file) = (path, time, logger, new(path, CurrentFormat, isSecret: true));
-        var stored = reset ? null : file.Read();
+        var found = file.Read();
+        var stored = reset ? null : found;
         (content, isSaved) = (stored ?? new(Convert.ToBase64String(RandomNumberGenerator.GetBytes(SecretBytes)), []), stored is not null);
         if (file.ReadError is NewerFormatException newer)
         {

@@ -100,6 +100,75 @@ public sealed class LabDirectoryTests : IDisposable
         Assert.Equal("1\n", File.ReadAllText(Path.Combine(Root, "format")));
     }
 
+    [Theory]
+    [InlineData("kubeconfig", "kubeconfig")]
+    [InlineData("clusters/prod/apps.yaml", "clusters/")]
+    [InlineData("pki/ca.key", "pki/")]
+    [InlineData("format", "format")]
+    [InlineData("lock", "lock")]
+    public void Directory_WithAUsersFileUnderANameOfTheLab_IsLeftAsItIs(string file, string named)
+    {
+        var path = Write(file, "mine");
+
+        foreach (var isReset in (bool[])[false, true])
+        {
+            Assert.Equal(
+                $"Lab:DataDirectory {Root} has files that the lab would overwrite and did not write: {named}. Nothing was changed. "
+                + "Set Lab:DataDirectory to a new or empty folder, or move them away.",
+                Refusal(isReset));
+        }
+
+        Assert.Equal([path], Directory.GetFiles(Root, "*", SearchOption.AllDirectories));
+        Assert.Equal("mine", File.ReadAllText(path));
+    }
+
+    [Fact]
+    public void Kubeconfig_ThatAUserPutIntoTheLabsFolder_IsNotOverwritten()
+    {
+        Open().Dispose();
+        Write("kubeconfig", "users:\n- name: prod\n");
+
+        Assert.Contains("did not write: kubeconfig.", Refusal(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Directory_OfTheFirstReleaseWithItsKubeconfig_Opens()
+    {
+        Open().Dispose();
+        File.Delete(Path.Combine(Root, "format"));
+        var token = File.ReadAllText(Path.Combine(Root, "pki", "token"));
+
+        using var again = Open();
+
+        Assert.Equal(token, again.Authority.Token);
+    }
+
+    [Fact]
+    public void Reset_InAFolderThatAlsoHasAUsersFiles_DeletesOnlyTheLabs()
+    {
+        Open().Dispose();
+        var token = File.ReadAllText(Path.Combine(Root, "pki", "token"));
+        string[] users = [Write("clusters/prod/apps.yaml", "mine"), Write("pki/prod.key", "mine"), Write("pki/token.txt", "mine")];
+        string[] labs =
+        [
+            Write("clusters/own/kubernetes.jsonl", ""), Write("clusters/guest/guest-0/log-0000000000000000", ""),
+            Write("pki/ca.pem.damaged-20270105-120000", ""),
+        ];
+
+        using var reset = Open(isReset: true);
+
+        Assert.Equal(users, users.Concat(labs).Where(File.Exists));
+        Assert.NotEqual(token, reset.Authority.Token);
+    }
+
+    private string Write(string file, string content)
+    {
+        var path = Path.GetFullPath(file, Root);
+        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+        File.WriteAllText(path, content);
+        return path;
+    }
+
     private string Refusal(bool isReset = false) => Assert.Throws<LabConfigurationException>(() => Open(isReset)).Message;
 
     /// <summary>As a lab does that is about to start.</summary>
