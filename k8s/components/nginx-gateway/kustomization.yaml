@@ -1,0 +1,6 @@
+# Lifts the limits of NGINX Gateway Fabric for DemoApp's route. Add it beside the component gateway.
+apiVersion: kustomize.config.k8s.io/v1alpha1
+kind: Component
+resources:
+- proxysettingspolicy.yaml
+- clientsettingspolicy.yaml
