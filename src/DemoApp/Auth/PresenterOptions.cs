@@ -1,25 +1,22 @@
-using System.Security.Cryptography;
 using DemoApp.Platform.Edge;
+using DemoApp.Platform.Settings;
 
 namespace DemoApp.Auth;
 
 /// <summary>Section <c>Presenter</c>: how a presenter authenticates.</summary>
 internal sealed class PresenterOptions
 {
-    /// <summary>This value asks for a generated passcode even where others can reach the program. It is the container's default.</summary>
-    private const string Random = "random";
     private const string DefaultAudience = "demoapp";
-    private const int MinLength = 8;
-    private const string Letters = "abcdefghjkmnpqrstuvwxyz23456789";
+    private const int MinLength = PresenterSecrets.MinPasscodeLength;
 
-    private readonly string generated = string.Join('-', Enumerable.Range(0, 4).Select(_ => RandomNumberGenerator.GetString(Letters, 4)));
+    private readonly string generated = PresenterSecrets.GeneratePasscode();
     private readonly string configured = "";
 
     /// <summary>The configured passcode, or else one generated for this run. It is also the API's bearer token.</summary>
     public string Passcode { get => IsOwn ? configured : generated; init => configured = value.Trim(); }
 
     /// <summary>Whether the user chose the passcode.</summary>
-    public bool IsOwn => configured is not ("" or Random);
+    public bool IsOwn => configured is not ("" or PresenterSecrets.RandomPasscode);
 
     /// <summary>Whether a page that came over plain HTTP from another machine may ask for the passcode.</summary>
     public bool AllowHttp { get; init; }

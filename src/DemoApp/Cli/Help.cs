@@ -60,6 +60,7 @@ internal static class Help
           --image IMAGE             DemoApp's image, where the cluster can pull it
           --gateway NAMESPACE/NAME  a Gateway with HTTPS; without it, teams port-forward
           --domain DOMAIN           each team gets https://team-N.DOMAIN
+          --component NAME          adds a component such as gke to each lab; repeatable
 
         Examples
           demoapp manifests deploy

@@ -48,7 +48,11 @@ internal sealed class ManifestsCommand : Command
     private static int WriteManifests(ParseResult result, string folder, bool force)
     {
         var changed = ManifestFiles.Write(folder, force);
-        return changed.Count > 0 ? RefuseChanged(result, changed) : result.Print($"The manifests are in {folder}");
+        if (changed.Count > 0)
+        {
+            return RefuseChanged(result, changed.Select(file => $"{file} differs from this version's."));
+        }
+        return result.Print($"The manifests are in {folder}");
     }
 
     private static int WriteWorkshop(ParseResult result, string folder, WorkshopPlan plan, bool force)
@@ -58,12 +62,11 @@ internal sealed class ManifestsCommand : Command
         {
             return result.Fail(obstacle, "Nothing was written.");
         }
-        if (ManifestFiles.Write(workshop.Manifests, force) is [_, ..] changed)
+        if (workshop.Write(plan, force) is [_, ..] edited)
         {
-            return RefuseChanged(result, changed);
+            return RefuseChanged(result, edited.Select(file => $"{file} differs from what this command wrote."));
         }
 
-        workshop.Write(plan);
         return result.Print($"""
             The teams' labs are in {folder}
 
@@ -74,9 +77,6 @@ internal sealed class ManifestsCommand : Command
             """);
     }
 
-    private static int RefuseChanged(ParseResult result, IReadOnlyList<string> changed) => result.Fail(
-    [
-        .. changed.Select(file => $"{file} differs from this version's."),
-        "Nothing was written. Choose another folder, or overwrite these files with --force.",
-    ]);
+    private static int RefuseChanged(ParseResult result, IEnumerable<string> differences) =>
+        result.Fail([.. differences, "Nothing was written. Choose another folder, or overwrite these files with --force."]);
 }

@@ -1,3 +1,4 @@
+using DemoApp.Platform.Settings;
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.AspNetCore.DataProtection.KeyManagement;
 using Microsoft.Extensions.Options;
@@ -39,7 +40,7 @@ internal static class DataProtectionServices
 
     private sealed class KeyValidator : IValidateOptions<DataProtectionKeyOptions>
     {
-        private const int MinLength = 32;
+        private const int MinLength = PresenterSecrets.MinCookieKeyLength;
 
         public ValidateOptionsResult Validate(string? name, DataProtectionKeyOptions options) => options.Key.Length is 0 or >= MinLength
             ? ValidateOptionsResult.Success

@@ -15,13 +15,14 @@ internal sealed partial class TeamFlags
     private readonly Option<string[]> image = Create("--image", "registry.example/demoapp:v1");
     private readonly Option<string[]> gateway = Create("--gateway", "NAMESPACE/NAME");
     private readonly Option<string[]> domain = Create("--domain", "workshop.example");
+    private readonly Option<string[]> component = Create("--component", "gke");
 
-    public Option<string[]>[] Options => [teams, image, gateway, domain];
+    public Option<string[]>[] Options => [teams, image, gateway, domain, component];
 
     /// <returns>Null without <c>--teams</c>, and after an error.</returns>
     public WorkshopPlan? Read(ParseResult result, List<string> errors)
     {
-        Require(teams, neededBy: [image, gateway, domain]);
+        Require(teams, neededBy: [image, gateway, domain, component]);
         Require(image, neededBy: [teams]);
         Require(domain, neededBy: [gateway]);
         Require(gateway, neededBy: [domain]);
@@ -29,13 +30,15 @@ internal sealed partial class TeamFlags
         var imageName = ReadValue(image, ImagePattern().IsMatch, $"an image such as {image.HelpName}");
         var gatewayName = ReadValue(gateway, GatewayPattern().IsMatch, "the Gateway's NAMESPACE/NAME, from kubectl get gateway -A");
         var domainName = ReadValue(domain, DomainPattern().IsMatch, $"a domain in lower case, such as {domain.HelpName}");
+        var components = result.GetValue(component) ?? [];
+        errors.AddRange(TeamComponents.FindErrors(components, hasGateway: gatewayName is not null));
         if (errors.Count > 0 || count is null)
         {
             return null;
         }
 
         var route = gatewayName?.Split('/') is [var space, var name] ? new TeamGateway(space, name, domainName!) : null;
-        return new(ParseCount(count), imageName!, route);
+        return new(ParseCount(count), imageName!, route, TeamComponents.Choose(components, hasGateway: route is not null));
 
         void Require(Option<string[]> needed, Option<string[]>[] neededBy)
         {

@@ -1,26 +1,18 @@
-using System.Security.Cryptography;
-using System.Text;
-using DemoApp.Platform.Files;
-
 namespace DemoApp.Cli.Teams;
 
 /// <summary>The folder for <c>kubectl apply -k</c>: an overlay and a passcode for each team, the shared manifests, and the sheet.</summary>
 internal sealed class WorkshopFolder(string path)
 {
-    private const string Kustomization = "kustomization.yaml";
-    private const string SecretFile = "presenter.env";
     private const string SheetFile = "sheet.md";
-    private const string PasscodeKey = "passcode=";
-    private const string Header = "# Written by \"demoapp manifests --teams\", and overwritten by its next run.";
 
-    /// <summary>A passcode is typed from paper, so it has no characters that look alike.</summary>
-    private const string Letters = "abcdefghjkmnpqrstuvwxyz23456789";
-
-    public string Manifests => Path.Combine(path, "manifests");
+    /// <summary>
+    /// Has the fingerprint of each file that any run wrote. It is secret, because a weak passcode could be guessed from the sheet's.
+    /// </summary>
+    private const string ChecksumsFile = ".checksums";
 
     public string Sheet => Path.Combine(path, SheetFile);
 
-    /// <summary>Returns why writing the plan here would lose something, or null.</summary>
+    /// <summary>Returns why the plan cannot be written here even by force, or null.</summary>
     public string? FindObstacle(WorkshopPlan plan)
     {
         if (!Directory.Exists(path) || !Directory.EnumerateFileSystemEntries(path).Any())
@@ -28,108 +20,77 @@ internal sealed class WorkshopFolder(string path)
             return null;
         }
 
-        var root = Path.Combine(path, Kustomization);
-        if (!File.Exists(root) || File.ReadLines(root).FirstOrDefault() != Header)
+        var root = WorkshopFile.Read(path, TeamOverlays.Kustomization);
+        if (root is null || !root.Text.StartsWith(TeamOverlays.Signature, StringComparison.Ordinal))
         {
             return $"{path} has other files. Name a new or empty folder.";
         }
-        var surplus = GetName(plan.Teams + 1);
+        var surplus = WorkshopPlan.GetName(plan.Teams + 1);
         if (Directory.Exists(Path.Combine(path, surplus)))
         {
             // kubectl apply removes nothing, and kubectl delete would no longer know that team.
             return $"{path} already has {surplus}. For fewer teams, first delete the namespaces and the folders of the last ones.";
         }
-        var damaged = GetNames(plan).Select(GetSecretPath).FirstOrDefault(file => File.Exists(file) && ReadPasscode(file) is null);
-        return damaged is null ? null : $"{damaged} has no passcode. Delete that file to get a new one.";
-    }
-
-    /// <summary>Writes everything but the shared manifests. A team that exists keeps its passcode.</summary>
-    public void Write(WorkshopPlan plan)
-    {
-        // These two come first, so that an interrupted run can be repeated, and leaves no secret for git to find.
-        WriteText(Path.Combine(path, Kustomization), $"""
-            {Header}
-            apiVersion: kustomize.config.k8s.io/v1beta1
-            kind: Kustomization
-            resources:
-            {string.Join('\n', GetNames(plan).Select(name => $"- {name}"))}
-            """);
-        WriteText(Path.Combine(path, ".gitignore"), $"{Header}\n{SecretFile}*\n{SheetFile}*");
-
-        var teams = GetNames(plan).Select(LoadOrCreateTeam).ToList();
-        foreach (var team in teams)
+        foreach (var secrets in plan.Names.Select(ReadSecrets).OfType<WorkshopFile>())
         {
-            WriteText(Path.Combine(path, team.Name, Kustomization), ComposeOverlay(plan, team));
-            WriteText(Path.Combine(path, team.Name, "namespace.yaml"), $"""
-                apiVersion: v1
-                kind: Namespace
-                metadata:
-                  name: {team.Namespace}
-                """);
+            if (TeamSecrets.FindError(secrets) is { } error)
+            {
+                return $"{Path.GetFullPath(secrets.Name, path)} {error}. Correct it, or delete the file to get a new one.";
+            }
         }
-        WriteText(Sheet, TeamSheet.Compose(plan.Gateway, teams), isSecret: true);
+        return null;
     }
 
-    private static string GetName(int number) => $"team-{number}";
-
-    private static IEnumerable<string> GetNames(WorkshopPlan plan) => Enumerable.Range(1, plan.Teams).Select(GetName);
-
-    private static string? ReadPasscode(string file) => File.ReadLines(file)
-        .Where(line => line.StartsWith(PasscodeKey, StringComparison.Ordinal))
-        .Select(line => line[PasscodeKey.Length..].Trim())
-        .FirstOrDefault(passcode => passcode != "");
-
-    private static string ComposeOverlay(WorkshopPlan plan, Team team)
+    /// <summary>Writes all files. If one has been edited, writes nothing unless forced. A team that exists keeps its passcode.</summary>
+    /// <returns>The edited files that prevented the write.</returns>
+    public IReadOnlyList<string> Write(WorkshopPlan plan, bool force)
     {
-        var overlay = $$"""
-            {{Header}}
-            apiVersion: kustomize.config.k8s.io/v1beta1
-            kind: Kustomization
-            namespace: {{team.Namespace}}
-            resources:
-            - namespace.yaml
-            - ../manifests/overlays/lab
-            secretGenerator:
-            - name: demoapp-presenter
-              envs: [{{SecretFile}}]
-              options: {disableNameSuffixHash: true}
-            patches:
-            - target: {kind: Deployment, name: demoapp}
-              patch: |
-                - {op: replace, path: /spec/template/spec/containers/0/image, value: "{{plan.Image}}"}
-            """;
-        if (plan.Gateway is not { } gateway)
+        WorkshopFile[] head =
+        [
+            TeamOverlays.ComposeRoot(plan),
+            new(".gitignore", $"{TeamOverlays.Header}\n{TeamSecrets.FileName}*\n{SheetFile}*\n{TeamList.FileName}*\n{ChecksumsFile}*\n"),
+        ];
+        var rest = ComposeTeams(plan).Concat(TeamComponents.ReadManifests(plan.Components)).ToList();
+        var files = head.Concat(rest).ToList();
+        var unedited = ReadFingerprints().Concat(files.Select(file => file.Fingerprint)).ToHashSet();
+        var edited = files.Where(file => WorkshopFile.Read(path, file.Name) is { } found && !unedited.Contains(found.Fingerprint)).ToList();
+        if (edited.Count > 0 && !force)
         {
-            return $"{overlay}\ncomponents:\n- ../manifests/components/team";
+            return [.. edited.Select(file => Path.GetFullPath(file.Name, path))];
         }
-        return $$"""
-            {{overlay}}
-                - op: add
-                  path: /spec/template/spec/containers/0/env/-
-                  value: {name: Stage__Address, value: "https://{{gateway.GetHost(team)}}/"}
-            - target: {kind: HTTPRoute, name: demoapp}
-              patch: |
-                - {op: replace, path: /spec/hostnames, value: ["{{gateway.GetHost(team)}}"]}
-                - {op: replace, path: /spec/parentRefs, value: [{namespace: "{{gateway.Namespace}}", name: "{{gateway.Name}}"}]}
-            components:
-            - ../manifests/components/team
-            - ../manifests/components/gateway
-            """;
+
+        // In this order, an interrupted run can be repeated, and leaves no secret for git to find.
+        var checksums = new WorkshopFile(ChecksumsFile, string.Concat(unedited.Select(line => $"{line}\n")), IsSecret: true);
+        foreach (var file in head.Append(checksums).Concat(rest))
+        {
+            file.Write(path);
+        }
+        return [];
     }
 
-    private static void WriteText(string file, string text, bool isSecret = false) =>
-        AtomicFile.Write(file, stream => stream.Write(Encoding.UTF8.GetBytes($"{text.ReplaceLineEndings("\n")}\n")), isSecret);
-
-    private string GetSecretPath(string team) => Path.Combine(path, team, SecretFile);
-
-    private Team LoadOrCreateTeam(string name)
+    private IEnumerable<WorkshopFile> ComposeTeams(WorkshopPlan plan)
     {
-        var file = GetSecretPath(name);
-        if (!File.Exists(file))
+        List<Team> teams = [];
+        foreach (var name in plan.Names)
         {
-            var passcode = string.Join('-', RandomNumberGenerator.GetString(Letters, 16).Chunk(4).Select(group => new string(group)));
-            WriteText(file, $"{PasscodeKey}{passcode}\ncookie-key={RandomNumberGenerator.GetHexString(64)}", isSecret: true);
+            if (ReadSecrets(name) is not { } secrets)
+            {
+                secrets = TeamSecrets.Create(name);
+                yield return secrets;
+            }
+            teams.Add(new(name, TeamSecrets.ReadPasscode(secrets)));
         }
-        return new(name, ReadPasscode(file)!);
+        foreach (var file in teams.SelectMany(team => TeamOverlays.Compose(plan, team)))
+        {
+            yield return file;
+        }
+        yield return new(SheetFile, $"{TeamSheet.Compose(plan.Gateway, teams)}\n", IsSecret: true);
+        yield return new(TeamList.FileName, $"{TeamList.Compose(plan.Gateway, teams)}\n", IsSecret: true);
     }
+
+    private WorkshopFile? ReadSecrets(string team) => WorkshopFile.Read(path, TeamSecrets.GetName(team));
+
+    private IEnumerable<string> ReadFingerprints() =>
+        WorkshopFile.Read(path, ChecksumsFile)?.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries)
+        ?? LegacyWorkshop.FindFingerprints(path);
 }
