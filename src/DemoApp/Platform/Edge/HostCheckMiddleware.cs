@@ -1,3 +1,4 @@
+using DemoApp.Platform.Errors;
 using Microsoft.AspNetCore.Http.Extensions;
 
 namespace DemoApp.Platform.Edge;
@@ -29,7 +30,14 @@ internal sealed class HostCheckMiddleware(RequestDelegate next, LocalHostNames n
         }
         var address = UriHelper.BuildAbsolute("https", request.Host, request.PathBase);
         var detail = $"DemoApp answers only under localhost or an IP address. If {request.Host.Host} is your tunnel or proxy, "
-            + $"start DemoApp with its address, as in --{PublicAddressSetting}={address}";
+            + $"start DemoApp with --{PublicAddressSetting}={address} --ForwardedHeaders:KnownProxies=127.0.0.1,::1";
+
+        // The usual error page would need styles, which are refused under this name too.
+        if (FailureWriter.WantsHtml(request))
+        {
+            var text = $"403: Unknown host name\n\n{detail}\n";
+            return TypedResults.Text(text, statusCode: StatusCodes.Status403Forbidden).ExecuteAsync(http);
+        }
         return TypedResults.Problem(detail, statusCode: StatusCodes.Status403Forbidden, title: "Unknown host name").ExecuteAsync(http);
     }
 }

@@ -16,9 +16,12 @@ internal sealed class LocalHostNames(IConfiguration configuration)
         {
             return IPAddress.IsLoopback(address);
         }
-        return host.Equals("localhost", StringComparison.OrdinalIgnoreCase)
-            || host.EndsWith(".localhost", StringComparison.OrdinalIgnoreCase)
-            || IsOwnCodespace(host, request.HttpContext.Connection.LocalPort);
+
+        // A final dot only says that the name is complete.
+        var name = host.TrimEnd('.');
+        return name.Equals("localhost", StringComparison.OrdinalIgnoreCase)
+            || name.EndsWith(".localhost", StringComparison.OrdinalIgnoreCase)
+            || IsOwnCodespace(name, request.HttpContext.Connection.LocalPort);
     }
 
     /// <summary>Returns whether the request's Host rules out DNS rebinding, which needs a name that the other site controls.</summary>

@@ -24,6 +24,9 @@ public sealed class HostCheckTests
     [Theory]
     [InlineData("LocalHost:8080", true, true)]
     [InlineData("shop.localhost", true, true)]
+    [InlineData("localhost.:8080", true, true)]
+    [InlineData("app.localhost.", true, true)]
+    [InlineData("localhost.example.", false, false)]
     [InlineData("127.0.0.2:8080", true, true)]
     [InlineData("[::1]:8080", true, true)]
     [InlineData("my-space-8080.app.github.dev", true, true)]
@@ -61,7 +64,10 @@ public sealed class HostCheckTests
 
             Assert.Equal(HttpStatusCode.Forbidden, response.StatusCode);
             var text = await response.Content.ReadAsStringAsync(TestContext.Current.CancellationToken);
-            Assert.Contains("--Stage:Address=https://rebound.example/", text, StringComparison.Ordinal);
+            const string Settings = "--Stage:Address=https://rebound.example/ --ForwardedHeaders:KnownProxies=127.0.0.1,::1";
+            Assert.Contains(Settings, text, StringComparison.Ordinal);
+            var type = path.StartsWith("/api", StringComparison.Ordinal) ? "application/problem+json" : "text/plain";
+            Assert.Equal(type, response.Content.Headers.ContentType?.MediaType);
         }
 
         [Theory]
