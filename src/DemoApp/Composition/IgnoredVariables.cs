@@ -26,6 +26,7 @@ internal static class IgnoredVariables
     private static IEnumerable<string> FindUnknown(IConfiguration configuration) =>
         from entry in configuration.AsEnumerable()
         where !string.IsNullOrEmpty(entry.Value) && entry.Key.Contains(':') && !SettingCatalog.All.Has(entry.Key)
+        where !KnownSettings.IsComment(entry.Key)
         orderby entry.Key
         select entry.Key;
 

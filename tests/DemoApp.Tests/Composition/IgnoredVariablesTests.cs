@@ -19,6 +19,7 @@ public sealed class IgnoredVariablesTests
     [InlineData("TESTDB__DEADLINE")]
     [InlineData("Logging__LogLevel__Default")]
     [InlineData("Store__Name")]
+    [InlineData("Lab:_comment")]
     [InlineData("TESTDB_PORT")]
     [InlineData("URL")]
     public void Variable_ThatIsKnownOrAnotherProgramsOwn_IsNotNamed(string name) => Assert.Empty(IgnoredVariables.Describe(Set(name)));

@@ -18,6 +18,12 @@ internal static class KnownSettings
         "AllowedHosts", "ForwardedHeaders_Enabled", "https_port", "ReloadStaticAssetsAtRuntime",
     ];
 
+    /// <summary>Strict JSON has no comments, so people write them as keys that begin like these. <c>$schema</c> is for editors.</summary>
+    private static readonly string[] CommentPrefixes = ["//", "#", "$", "_comment"];
+
+    public static bool IsComment(string path) =>
+        path.Split(':').Any(key => CommentPrefixes.Any(prefix => key.StartsWith(prefix, StringComparison.OrdinalIgnoreCase)));
+
     /// <summary>OpenTelemetry reads its <c>OTEL_…</c> variables from the configuration, so they also work as arguments.</summary>
     public static bool Has(this IEnumerable<Setting> settings, string path) =>
         settings.Any(setting => setting.Matches(path))

@@ -48,9 +48,9 @@ internal static class SettingsFile
         }
 
         using var content = File.OpenRead(path);
-        // A section has no value of its own, and $schema is for editors.
+        // A section has no value of its own.
         var names = new ConfigurationBuilder().AddJsonStream(content).Build().AsEnumerable()
-            .Where(entry => !string.IsNullOrEmpty(entry.Value) && entry.Key != "$schema").Select(entry => entry.Key);
+            .Where(entry => !string.IsNullOrEmpty(entry.Value) && !KnownSettings.IsComment(entry.Key)).Select(entry => entry.Key);
         return [.. names.Where(name => !settings.Has(name)).Order().Select(name => $"{path}: {name} is not a setting. {Advise(name)}")];
 
         string Advise(string name) => settings.FindNearest(name) is { } nearest ? $"Did you mean {nearest}?" : "See demoapp help settings.";

@@ -35,6 +35,8 @@ public sealed class SettingsFileTests : IDisposable
             {
               // A comment.
               "$schema": "appsettings.schema.json",
+              "//": "for the talk",
+              "Testdb": { "_comment": ["slow", "network"], "//Deadline": "5s" },
               "AllowedHosts": "*",
               "Kestrel": { "AddServerHeader": false },
               "ForwardedHeaders": { "KnownProxies": ["::1"], "KnownNetworks": [] },
