@@ -44,11 +44,8 @@ internal static class CheckHost
         }
         catch (TimeoutException)
         {
-            var remedy = target is { HasKubernetes: false }
-                ? "The Redis server hangs. See whether it responds to redis-cli ping from this machine, and then try again."
-                : "An API server, a sign-in or a database hangs. Run kubectl get rec with each context, and then try again.";
             var summary = $"The check did not finish within {Timeout.TotalSeconds:0} s.";
-            report = new([.. finished, new(null, "timeout", CheckStatus.Fail, summary, remedy)]);
+            report = new([.. finished, new(null, "timeout", CheckStatus.Fail, summary, AdviseAfterTimeout(target))]);
         }
 
         Console.WriteLine(Format(report));
@@ -97,6 +94,15 @@ internal static class CheckHost
         }
         return text.Append(report.Ok ? "The setup is ready." : "The setup is not ready. Fix what has failed, and check again.").ToString();
     }
+
+    /// <param name="target">Null if DemoApp has not got as far as reading its settings.</param>
+    public static string AdviseAfterTimeout(Target? target) => target switch
+    {
+        null => "DemoApp itself was slow to start, and has checked nothing. Try again when this machine is less busy.",
+        { HasKubernetes: false } =>
+            "The Redis server hangs. See whether it responds to redis-cli ping from this machine, and then try again.",
+        _ => "An API server, a sign-in or a database hangs. Run kubectl get rec with each context, and then try again.",
+    };
 
     private static IEnumerable<SetupCheck> FindIgnored(IConfiguration configuration) => IgnoredVariables.Describe(configuration)
         .Select(note => new SetupCheck(null, "settings", CheckStatus.Warn, "A setting is ignored.", note));
