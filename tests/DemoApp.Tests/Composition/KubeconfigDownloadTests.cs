@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.NetworkInformation;
 using System.Text;
 using System.Text.RegularExpressions;
 using DemoApp.Kubernetes;
@@ -49,7 +50,7 @@ public sealed partial class KubeconfigDownloadTests(RunningApplication program) 
         Assert.Equal(HttpStatusCode.OK, await GetStatusAsync(program, Pods, tokens[0]));
         Assert.Equal(HttpStatusCode.OK, await GetStatusAsync(program, Pods, tokens[1]));
         Assert.Equal(HttpStatusCode.NotFound, await GetStatusAsync(program, "/k8s/demo-clusterc/version", tokens[0]));
-        Assert.Equal(HttpStatusCode.NotFound, await GetStatusAsync(program, Download, tokens[0]));
+        Assert.Equal(HttpStatusCode.Unauthorized, await GetStatusAsync(program, Download, tokens[0]));
     }
 
     [Fact]
@@ -58,6 +59,28 @@ public sealed partial class KubeconfigDownloadTests(RunningApplication program) 
         var token = FindTokens(await DownloadAsync(program))[0];
 
         Assert.Equal(HttpStatusCode.OK, await GetStatusAsync(program, $"{Pods}?watch=true&labelSelector=no=such", token));
+    }
+
+    [Fact]
+    [CiTier]
+    public async Task Watches_OpenedAtOnce_ShareAConnectionToTheApiServer()
+    {
+        var download = await DownloadAsync(program);
+        using var api = Connect(download);
+        using var client = program.Client();
+        client.DefaultRequestHeaders.Authorization = new("Bearer", FindTokens(download)[0]);
+        var watch = new Uri("/k8s/demo-clustera/api/v1/namespaces/redis/pods?watch=true", UriKind.Relative);
+        var before = CountConnections();
+
+        var watches = await Task.WhenAll(
+            Enumerable.Range(0, 200).Select(_ => client.GetAsync(watch, HttpCompletionOption.ResponseHeadersRead, Ct)));
+
+        Assert.All(watches, response => Assert.Equal(HttpStatusCode.OK, response.StatusCode));
+        Assert.InRange(CountConnections(), 1, before + 20);
+        Array.ForEach(watches, response => response.Dispose());
+
+        int CountConnections() => IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpConnections()
+            .Count(connection => connection.State == TcpState.Established && connection.RemoteEndPoint.Port == api.BaseUri.Port);
     }
 
     [Fact]

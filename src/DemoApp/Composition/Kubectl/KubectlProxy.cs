@@ -10,7 +10,7 @@ using Yarp.ReverseProxy.Transforms.Builder;
 namespace DemoApp.Composition.Kubectl;
 
 /// <summary>Forwards <c>/k8s/CLUSTER</c> to the lab's API servers, so that one HTTPS address carries both the pages and kubectl.</summary>
-internal static class KubectlProxy
+internal static partial class KubectlProxy
 {
     public const string Prefix = "/k8s";
     private const string Bearer = "Bearer ";
@@ -41,10 +41,10 @@ internal static class KubectlProxy
         }
 
         var client = app.Services.GetRequiredKeyedService<HttpMessageInvoker>(Prefix);
-        // In older versions, "kubectl get --raw" drops the path of its server, so its token also arrives outside the prefix.
-        app.MapWhen(http => http.Request.Path.StartsWithSegments(Prefix) || HasToken(http.Request, lab), branch =>
+        app.MapWhen(http => http.Request.Path.StartsWithSegments(Prefix), branch =>
         {
             branch.Use((http, next) => AdmitAsync(http, next, lab));
+            branch.Use(ExplainFailureAsync);
             branch.UseRouting();
             branch.UseEndpoints(endpoints =>
             {
@@ -58,11 +58,25 @@ internal static class KubectlProxy
 
     public static string GetPath(LabClusterAddress cluster) => $"{Prefix}/{cluster.Name}";
 
+    /// <summary>YARP answers a failure with an empty 502, of which kubectl can say nothing.</summary>
+    public static async Task ExplainFailureAsync(HttpContext http, RequestDelegate next)
+    {
+        await next(http);
+        var isAwaited = !http.Response.HasStarted && !http.RequestAborted.IsCancellationRequested;
+        if (isAwaited && http.GetForwarderErrorFeature()?.Exception?.GetBaseException() is { } error)
+        {
+            var logger = http.RequestServices.GetRequiredService<ILoggerFactory>().CreateLogger(typeof(KubectlProxy));
+            Log.NotForwarded(logger, error.Message);
+            await RefuseAsync(http, (HttpStatusCode)http.Response.StatusCode, $"The lab's API server did not answer: {error.Message}");
+        }
+    }
+
     private static void MapCluster(IEndpointRouteBuilder endpoints, LabClusterAddress cluster, HttpMessageInvoker client)
     {
         var path = GetPath(cluster);
-        var transformer = endpoints.ServiceProvider.GetRequiredService<ITransformBuilder>().Create(transforms =>
-            transforms.AddPathRemovePrefix(path).AddRequestHeaderRemove(HeaderNames.Cookie).AddResponseTransform(StartStreamAsync));
+        var transformer = endpoints.ServiceProvider.GetRequiredService<ITransformBuilder>().Create(transforms => transforms
+            .AddPathRemovePrefix(path).AddRequestHeaderRemove(HeaderNames.Cookie)
+            .AddRequestTransform(ShareConnectionAsync).AddResponseTransform(StartStreamAsync));
         endpoints.MapForwarder($"{path}/{{**path}}", cluster.KubernetesApi.AbsoluteUri, Requests, transformer, client);
     }
 
@@ -89,10 +103,21 @@ internal static class KubectlProxy
         request.Headers.Authorization is [{ } header] && header.StartsWith(Bearer, StringComparison.OrdinalIgnoreCase)
         && lab.HasIssued(header[Bearer.Length..]);
 
+    /// <summary>With HTTP/1.1 each watch would need its own TLS handshake, and a busy machine cannot finish hundreds in time.</summary>
+    private static ValueTask ShareConnectionAsync(RequestTransformContext context)
+    {
+        if (!context.ProxyRequest.Headers.Contains(HeaderNames.Upgrade))
+        {
+            context.ProxyRequest.Version = HttpVersion.Version20;
+        }
+
+        return ValueTask.CompletedTask;
+    }
+
     /// <summary>Sends the headers of a watch before its first event, and tells nginx not to buffer the events.</summary>
     private static async ValueTask StartStreamAsync(ResponseTransformContext context)
     {
-        if (context.ProxyResponse is { StatusCode: HttpStatusCode.OK, Headers.TransferEncodingChunked: true })
+        if (context.ProxyResponse is { StatusCode: HttpStatusCode.OK, Content.Headers.ContentLength: null })
         {
             context.HttpContext.Response.Headers["X-Accel-Buffering"] = "no";
             await context.HttpContext.Response.Body.FlushAsync(context.CancellationToken);
@@ -112,6 +137,7 @@ internal static class KubectlProxy
         UseProxy = false,
         UseCookies = false,
         AllowAutoRedirect = false,
+        EnableMultipleHttp2Connections = true,
         SslOptions =
         {
             CertificateChainPolicy = new()
@@ -122,4 +148,10 @@ internal static class KubectlProxy
             },
         },
     });
+
+    private static partial class Log
+    {
+        [LoggerMessage(Level = LogLevel.Warning, Message = "A request of kubectl could not be forwarded to the lab: {Why}")]
+        public static partial void NotForwarded(ILogger logger, string why);
+    }
 }
