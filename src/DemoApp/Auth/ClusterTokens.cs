@@ -24,9 +24,7 @@ internal sealed partial class ClusterTokens(ClusterApis clusters, PresenterOptio
                 return null;
             }
             var may = await users.AskAsync(token, AccessNeeds.PatchRec(home.Rec)[0], ct);
-            // The 403 with this sentence is written before the request reaches ContextMaskMiddleware.
-            var refusal = PrivateText.MaskQuotes(may.Sentence);
-            var user = may.Allowed == true ? Presenter.Principal(scheme, PlainText.Of(name)) : Presenter.Nobody(scheme, refusal);
+            var user = may.Allowed == true ? Presenter.Principal(scheme, PlainText.Of(name)) : Presenter.Nobody(scheme, may.Sentence);
             // Lives as long as the request: this principal is never written into a cookie.
             ((ClaimsIdentity)user.Identity!).BootstrapContext = token;
             return user;

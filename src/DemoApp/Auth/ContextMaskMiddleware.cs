@@ -1,41 +1,77 @@
+using System.IO.Pipelines;
+using DemoApp.Platform.Edge;
+using DemoApp.Platform.Errors;
 using Microsoft.AspNetCore.Http.Features;
 
 namespace DemoApp.Auth;
 
-/// <summary>Applies <see cref="ContextMask"/> to all responses with data about the clusters, so that no endpoint can forget it.</summary>
+/// <summary>
+/// Applies <see cref="ContextMask"/> to every response, so that no endpoint can forget it. Only an endpoint that has declared
+/// <see cref="NoPrivateText"/> is left alone.
+/// </summary>
 internal sealed class ContextMaskMiddleware(RequestDelegate next, ContextMask mask)
 {
-    /// <summary>The live feed never ends, so it cannot be buffered. It masks its own messages.</summary>
-    private const string FeedPath = "/api/v1/live/stream";
-
-    private static readonly PathString[] MaskedPaths = ["/api", "/mcp", "/report", "/replay"];
-
-    public Task InvokeAsync(HttpContext http) => mask.AppliesTo(http.User) && IsMasked(http.Request.Path) ? MaskAsync(http) : next(http);
-
-    private static bool IsMasked(PathString path) => MaskedPaths.Any(path.StartsWithSegments) && !path.StartsWithSegments(FeedPath);
+    public Task InvokeAsync(HttpContext http) => mask.AppliesTo(caller: null) ? MaskAsync(http) : next(http);
 
     private async Task MaskAsync(HttpContext http)
     {
         var original = http.Features.GetRequiredFeature<IHttpResponseBodyFeature>();
-        using var buffer = new MemoryStream();
-        var buffered = new StreamResponseBodyFeature(buffer);
-        http.Features.Set<IHttpResponseBodyFeature>(buffered);
+        var body = new SwitchedBody(http, mask, original);
+        http.Features.Set<IHttpResponseBodyFeature>(body);
         try
         {
             await next(http);
-            await buffered.CompleteAsync();
         }
         finally
         {
             http.Features.Set(original);
         }
 
-        // A bare status code must stay without a body, so that it gets its error page.
-        if (buffer.Length > 0)
+        if (await body.ReadBufferAsync() is { Length: > 0 } buffered)
         {
-            var body = mask.Apply(buffer.ToArray());
-            http.Response.ContentLength = body.Length;
-            await http.Response.Body.WriteAsync(body, http.RequestAborted);
+            var masked = mask.Apply(buffered);
+            http.Response.ContentLength = masked.Length;
+            await http.Response.Body.WriteAsync(masked);
+        }
+    }
+
+    /// <summary>
+    /// Leads a response into a buffer, or straight to the client. It decides when something is written, because only then are the endpoint
+    /// and the caller known.
+    /// </summary>
+    private sealed class SwitchedBody(HttpContext http, ContextMask mask, IHttpResponseBodyFeature client) : IHttpResponseBodyFeature
+    {
+        private StreamResponseBodyFeature? buffer;
+
+        public Stream Stream => Destination.Stream;
+
+        public PipeWriter Writer => Destination.Writer;
+
+        private IHttpResponseBodyFeature Destination => NeedsMask ? buffer ??= new(new MemoryStream()) : client;
+
+        private bool NeedsMask => !IsDeclaredPublic && mask.AppliesTo(http.User);
+
+        private bool IsDeclaredPublic =>
+            http.GetEndpoint()?.Metadata.GetMetadata<NoPrivateText>() is not null && FailureMark.Of(http) is null;
+
+        public void DisableBuffering() => Destination.DisableBuffering();
+
+        public Task StartAsync(CancellationToken cancellationToken = default) => Destination.StartAsync(cancellationToken);
+
+        public Task SendFileAsync(string path, long offset, long? count, CancellationToken cancellationToken = default) =>
+            Destination.SendFileAsync(path, offset, count, cancellationToken);
+
+        public Task CompleteAsync() => Destination.CompleteAsync();
+
+        public async ValueTask<byte[]> ReadBufferAsync()
+        {
+            if (buffer is null)
+            {
+                return [];
+            }
+
+            await buffer.CompleteAsync();
+            return ((MemoryStream)buffer.Stream).ToArray();
         }
     }
 }

@@ -27,6 +27,7 @@ internal static class RequestPipeline
         app.UseKubectlProxy();
         app.UseVersionedAssets();
         app.UseResponseCompression();
+        app.UseMiddleware<ContextMaskMiddleware>();
         app.UseFailures();
         // The shop's endpoints short-circuit in routing, so whatever must apply to them comes before it.
         app.UseRateLimiter();
@@ -38,7 +39,6 @@ internal static class RequestPipeline
         // OpenID Connect reads a form here, which RequestBodyMiddleware has validated.
         app.UseAuthentication();
         app.UseAuthorization();
-        app.UseMiddleware<ContextMaskMiddleware>();
         app.UseMiddleware<ApiValidationMiddleware>();
         app.UseMiddleware<StartupGateMiddleware>();
         app.UseOpenApiDocument();

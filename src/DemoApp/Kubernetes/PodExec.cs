@@ -71,7 +71,7 @@ internal static class PodExec
         }
         // Go puts the cause last, so a long message loses its beginning.
         var end = reason.Length < PlainText.Longest ? reason : $"…{reason[^(PlainText.Longest - 2)..]}";
-        return $"{command} failed: {PlainText.Of(end)}";
+        return PrivateText.Quote($"{command} failed", PlainText.Of(end));
     }
 
     /// <summary>

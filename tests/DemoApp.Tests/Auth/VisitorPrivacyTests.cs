@@ -84,7 +84,7 @@ public sealed class VisitorPrivacyTests
         await using var lab = new RunningApplication();
         await lab.InitializeAsync();
         using var api = new k8s.Kubernetes(KubernetesClientConfiguration.BuildConfigFromConfigFile(lab.Kubeconfig));
-        await using var webhook = await FakeApiServer.StartAsync(http => DenyPodDeletionsAsync(http, api));
+        await using var webhook = await FakeApiServer.StartAsync(http => DenyPodDeletionsAsync(http, api, Denial));
         await using var program = new RunningApplication(
             [.. await DescribeAsRealAsync(lab), $"--Clusters:0:Kubeconfig={webhook.Config.Kubeconfig}", "--Clusters:0:Context=a"]);
         await program.InitializeAsync();
@@ -103,13 +103,8 @@ public sealed class VisitorPrivacyTests
             // Reports are made of the timeline, and a presenter passes them on.
             await ReadAsync(presenter, "/api/v1/timeline"),
         ];
-        List<string> read = [.. withError];
-        foreach (var row in AccessTable.Rows.Where(row => row is { Method: "GET", Pattern: not "/api/v1/live/stream" }))
-        {
-            read.Add(await ReadAsync(visitor, row.Address));
-        }
 
-        Assert.All(read, text => Assert.DoesNotMatch($"{Account}|{OtherPod}", text));
+        Assert.All(withError, text => Assert.DoesNotMatch($"{Account}|{OtherPod}", text));
         Assert.All(withError, text => Assert.Contains("a webhook or policy refused the request", text, StringComparison.Ordinal));
         Assert.Contains(OtherPod, await ReadAsync(presenter, $"{started.Headers.Location}"), StringComparison.Ordinal);
         Assert.Contains(OtherPod, await ReadAsync(presenter, "/api/v1/live/stream?limit=1"), StringComparison.Ordinal);
@@ -183,17 +178,17 @@ public sealed class VisitorPrivacyTests
         }
     }
 
-    private static bool IsHealthy(string text) => text.Contains("\"health\":\"Healthy\"", StringComparison.Ordinal);
+    internal static bool IsHealthy(string text) => text.Contains("\"health\":\"Healthy\"", StringComparison.Ordinal);
 
     private static string Mask(string text) => Encoding.UTF8.GetString(new ContextMask(NoClusters).Apply(Encoding.UTF8.GetBytes(text)));
 
     /// <summary>The lab calls no webhook, so this plays one, and forwards every other request to the lab.</summary>
-    private static async Task DenyPodDeletionsAsync(HttpContext http, k8s.Kubernetes lab)
+    internal static async Task DenyPodDeletionsAsync(HttpContext http, k8s.Kubernetes lab, string denial)
     {
         var (sent, ct) = (http.Request, http.RequestAborted);
         if (HttpMethods.IsDelete(sent.Method) && sent.Path.Value!.Contains("/pods/", StringComparison.Ordinal))
         {
-            await FakeApiServer.RespondAsync(http, 400, JsonSerializer.Serialize(new { kind = "Status", message = Denial }));
+            await FakeApiServer.RespondAsync(http, 400, JsonSerializer.Serialize(new { kind = "Status", message = denial }));
             return;
         }
 
@@ -219,7 +214,7 @@ public sealed class VisitorPrivacyTests
     }
 
     /// <returns>The settings that name the lab's clusters by contexts like those of EKS.</returns>
-    private static async Task<IEnumerable<string>> DescribeAsRealAsync(RunningApplication lab)
+    internal static async Task<IEnumerable<string>> DescribeAsRealAsync(RunningApplication lab)
     {
         const string Prefix = $"arn:aws:eks:eu-west-1:{Account}:cluster/";
         var kubeconfig = await File.ReadAllTextAsync(lab.Kubeconfig, Ct);

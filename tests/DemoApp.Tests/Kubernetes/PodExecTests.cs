@@ -34,8 +34,8 @@ public sealed class PodExecTests
     [Theory]
     [InlineData("""{"status":"Success"}""", "done", null)]
     [InlineData("""{"status":"Failure","reason":"NonZeroExitCode","message":"exit code 1"}""", "ERROR: no db", "ERROR: no db")]
-    [InlineData("""{"status":"Failure","reason":"NonZeroExitCode","message":"exit code 1"}""", "", "rladmin failed: exit code 1")]
-    [InlineData("""{"status":"Failure","reason":"InternalError","message":"task ended"}""", "50%", "rladmin failed: task ended")]
+    [InlineData("""{"status":"Failure","reason":"NonZeroExitCode","message":"exit code 1"}""", "", "rladmin failed [quoted: exit code 1]")]
+    [InlineData("""{"status":"Failure","reason":"InternalError","message":"task ended"}""", "50%", "rladmin failed [quoted: task ended]")]
     [InlineData("", "", "rladmin failed")]
     public void Failure_IsTheOutputOfACommandThatRan_AndOtherwiseTheStatus(string status, string output, string? failure) =>
         Assert.Equal(failure, PodExec.FindFailure("rladmin", status, output));
@@ -48,7 +48,7 @@ public sealed class PodExecTests
             + $"\"{new string('9', 64)}\": OCI runtime exec failed: exec failed: unable to start container process: {Cause}";
         var status = JsonSerializer.Serialize(new { status = "Failure", reason = "InternalError", message });
 
-        Assert.EndsWith(Cause, PodExec.FindFailure("rladmin", status, ""), StringComparison.Ordinal);
+        Assert.EndsWith($"{Cause.Replace('"', '\'')}]", PodExec.FindFailure("rladmin", status, ""), StringComparison.Ordinal);
     }
 
     private static async Task<(List<string> Lines, string Status)> ReadAsync(params byte[][] messages)

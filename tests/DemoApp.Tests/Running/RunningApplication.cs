@@ -25,6 +25,9 @@ public sealed class RunningApplication : IAsyncLifetime
 
     internal RunningApplication(params string[] settings) => this.settings = settings;
 
+    /// <summary>Whether the start waits until both shops serve.</summary>
+    internal bool WaitsForShops { get; init; } = true;
+
     internal Uri Address { get; private set; } = null!;
 
     internal string Kubeconfig => Path.Combine(folder, "lab", "kubeconfig");
@@ -98,7 +101,7 @@ public sealed class RunningApplication : IAsyncLifetime
         {
             var answers = await Task.WhenAll(Shops.Select(page => client.GetAsync(new Uri(page, UriKind.Relative))));
             return answers.Select(answer => (int)answer.StatusCode).ToArray();
-        }, statuses => statuses.All(status => status == 200));
+        }, statuses => !WaitsForShops || statuses.All(status => status == 200));
     }
 
     private sealed class ErrorNotes(List<string> errors) : ILoggerProvider, ILogger

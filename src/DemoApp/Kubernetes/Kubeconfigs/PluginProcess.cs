@@ -123,7 +123,7 @@ internal sealed class PluginProcess(KubeconfigPlugin source, string folder, Kube
         catch (Win32Exception e)
         {
             var hint = source.InstallHint is { Length: > 0 } text ? $". {text.ReplaceLineEndings(" ")}" : "";
-            throw Failed($"cannot be started: {e.Message}{hint}");
+            throw Failed(PrivateText.Quote("cannot be started", $"{e.Message}{hint}"));
         }
     }
 
@@ -175,6 +175,7 @@ internal sealed class PluginProcess(KubeconfigPlugin source, string folder, Kube
         }
     }
 
+    /// <summary>The error is public, and the plugin's folder may name an account.</summary>
     private HttpRequestException Failed(string how) =>
-        new(HttpRequestError.UserAuthenticationError, $"the credential plugin {plugin.Command} {how}");
+        new(HttpRequestError.UserAuthenticationError, $"the credential plugin {Path.GetFileName(plugin.Command)} {how}");
 }

@@ -105,7 +105,7 @@ internal static class PortForward
     private static string FindCause(string error)
     {
         var firstAttempt = error.Split(" IPv6 ")[0];
-        return PlainText.Of(firstAttempt.Split(": ")[^1].Trim());
+        return PrivateText.Quote("a refused or reset connection", PlainText.Of(firstAttempt.Split(": ")[^1].Trim()));
     }
 }
 

@@ -1,3 +1,5 @@
+using DemoApp.Platform.Edge;
+
 namespace DemoApp.Platform.Assets;
 
 /// <summary>
@@ -38,7 +40,7 @@ internal static class AssetRouting
     public static void MapCompressedAssets(this WebApplication app)
     {
         app.Configuration["ReloadStaticAssetsAtRuntime"] ??= app.IsBeingEdited().ToString();
-        app.MapStaticAssets();
+        app.MapStaticAssets().HasNoPrivateText();
     }
 
     private static bool IsBeingEdited(this WebApplication app) =>

@@ -18,7 +18,7 @@ public sealed class CredentialTests(SharedLab shared) : SharedLabTests(shared)
         own.Write("plugin.sh", "#!/bin/sh\necho not now >&2\nexit 3\n", runs: true);
         await using var program = await StartAsync(own);
         var seen = await SeenAsync(program, cluster => cluster["error"] is not null);
-        Assert.Contains("the credential plugin ./plugin.sh exited with code 3.", $"{seen["error"]}", StringComparison.Ordinal);
+        Assert.Contains("the credential plugin plugin.sh exited with code 3.", $"{seen["error"]}", StringComparison.Ordinal);
         Assert.DoesNotContain("not now", seen.ToJsonString(), StringComparison.Ordinal);
         Assert.Equal(200, await program.StatusAsync("/livez"));
 

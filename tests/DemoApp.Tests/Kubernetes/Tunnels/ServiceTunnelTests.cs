@@ -85,7 +85,8 @@ public sealed class ServiceTunnelTests
         _ = tunnel.RunAsync(ct);
 
         Assert.Equal(("no route to the node", null), await ConnectAsync(tunnel, ct));
-        Assert.Equal((null, "the node reports for rec-1:11069: connection refused"), await ConnectAsync(tunnel, ct));
+        const string Refusal = "the node reports for rec-1:11069: a refused or reset connection [quoted: connection refused]";
+        Assert.Equal((null, Refusal), await ConnectAsync(tunnel, ct));
     }
 
     [Fact(Timeout = 60_000)]
