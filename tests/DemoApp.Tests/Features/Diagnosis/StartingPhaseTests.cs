@@ -77,6 +77,7 @@ public sealed class StartingPhaseTests
         var guide = GuideView.Create(outage, world, stop: null)!;
 
         Assert.Equal(OutagePhase.Healthy, outage.Phase);
+        Assert.Equal(("Waiting for the lab", null, 0), (guide.Next.Waiting, guide.Next.Action, guide.Next.Others.Length));
         Assert.False(guide.OffersStory);
     }
 
