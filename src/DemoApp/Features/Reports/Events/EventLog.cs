@@ -14,6 +14,7 @@ internal sealed class EventLog
 
     /// <summary>Each cluster's values before the oldest event that is kept.</summary>
     private readonly Dictionary<string, ClusterStart> baseline = new(StringComparer.Ordinal);
+    private readonly HashSet<TimelineEvent> beforeStart = [];
     private long sequence;
 
     /// <summary>Number of the last event.</summary>
@@ -31,6 +32,24 @@ internal sealed class EventLog
             }
             Volatile.Write(ref sequence, next.Sequence);
             return next;
+        }
+    }
+
+    /// <summary>Keeps an event from before this process started. It is not on the axis, because the store has no order.</summary>
+    public void AddBeforeStart(TimelineEvent past)
+    {
+        lock (gate)
+        {
+            beforeStart.Add(past);
+        }
+    }
+
+    /// <summary>Lists the events from before this process started, oldest first.</summary>
+    public ImmutableArray<TimelineEvent> ListBeforeStart()
+    {
+        lock (gate)
+        {
+            return [.. beforeStart.OrderBy(past => past.At)];
         }
     }
 
