@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using DemoApp.Features.Diagnosis;
+using DemoApp.Features.Drill;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Model;
@@ -64,6 +65,11 @@ internal static class RunMachine
 
     private static (RunState, RunEnd?) Step(RunState state, RunInput.Started started)
     {
+        // A drill breaks something only later. Each drill has a run of its own, which gets its name.
+        if (started.Kind is DrillKind && state is { Run: { Hurt: true } healed, WellSince: { } healedAt } && healedAt <= started.At)
+        {
+            return (state with { Run = null, OverSince = null }, new(healed, healedAt, EndReason.NextBreak));
+        }
         if (!started.Breaks)
         {
             return (state.Run is { } going ? state with { Run = going with { LastOperation = started.Kind } } : state, null);

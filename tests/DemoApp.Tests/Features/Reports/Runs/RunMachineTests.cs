@@ -41,6 +41,11 @@ public sealed class RunMachineTests
         end, RunPlay.Play($"{Verified}10 see a!silent b failing\n20 see a b failing\n{script}"), StringComparison.Ordinal);
 
     [Fact]
+    public void Drill_ThatStartsRightAfterAnOutage_EndsItsRun() => Assert.Contains(
+        "21 over at 20: healthy; the next break started another run",
+        RunPlay.Play($"{Verified}10 see a!silent b\n20 see a b\n21 start drill a b"), StringComparison.Ordinal);
+
+    [Fact]
     public void Error_ThatEverythingWasWellAfter_IsNoPartOfALaterRun() => Assert.DoesNotContain(
         "504", RunPlay.Play(Verified + "3 turn a 504 testdb\n6 see a b\n10 see a!RecoveryReset b\n15 see a b\n17 see a b"),
         StringComparison.Ordinal);
