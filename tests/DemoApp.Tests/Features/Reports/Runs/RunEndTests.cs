@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using DemoApp.Features.Audience;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Reports.Figures;
@@ -80,6 +81,23 @@ public sealed class RunEndTests : IDisposable
         var report = builder.Build(page, new(page.Run, At(105), EndReason.Healthy));
 
         Assert.Equal(failed, report.Sites[0].Requests.Refused500);
+    }
+
+    [Fact]
+    public void Run_ThatIsResumed_KeepsItsStoredStart_AlthoughTheClusterHasChangedSince()
+    {
+        var page = runs.Current!;
+        var stored = builder.Build(page, new(page.Run, At(105), EndReason.Stopped)) with { Start = [StartWith("Serving")] };
+        runs.Stop(At(105));
+
+        runs.Step(new RunInput.Restarted(new(page.Run, ["a"], stored)), []);
+        var recovering = ClusterDiagnosis.Next(null, Facts.Parse("flag silent"), At(120));
+        runs.Step(new RunInput.Looked(At(120), [recovering], Busy: false, IsShopFailing: true, 0), [StartWith("Silent")]);
+
+        Assert.Equal((stored.Id, "Serving"), (runs.Current!.Run.Id, Assert.Single(runs.Current.Start).Values[EventKind.Database]));
+
+        static ClusterStart StartWith(string database) =>
+            new("a", ImmutableSortedDictionary<EventKind, string>.Empty.Add(EventKind.Database, database));
     }
 
     public void Dispose() => sites.Dispose();
