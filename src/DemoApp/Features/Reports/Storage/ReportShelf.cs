@@ -31,7 +31,7 @@ internal sealed partial class ReportShelf(
         {
             return Shown(writer.BuildCurrent(page));
         }
-        if (Recent.FirstOrDefault() is { } recent)
+        if (writer.Recent.FirstOrDefault() is { } recent)
         {
             return Shown(recent);
         }
@@ -54,7 +54,7 @@ internal sealed partial class ReportShelf(
     /// <summary>Lists the same without failing, for a caller that has something else to show.</summary>
     public async Task<ReportList> ListAvailableAsync(CancellationToken cancellationToken)
     {
-        var recent = Recent.Select(report => report.Summarize());
+        var recent = writer.Recent.Select(report => report.Summarize());
         try
         {
             var stored = await ReadAsync(store.ListCachedAsync(cancellationToken));
@@ -103,7 +103,7 @@ internal sealed partial class ReportShelf(
 
         // The current run is stored too, but only so that it can be resumed after a restart.
         HashSet<string?> listed = [runs.Current?.Run.Id];
-        foreach (var recent in Recent)
+        foreach (var recent in writer.Recent)
         {
             listed.Add(recent.Id);
             yield return ClassifiedRun.From(recent);
@@ -155,9 +155,6 @@ internal sealed partial class ReportShelf(
             return isHiding && page is { Run.Hurt: false } ? null : page;
         }
     }
-
-    /// <summary>A replica of an earlier release may have written one of them.</summary>
-    private IEnumerable<Report> Recent => writer.Recent.Where(report => MaySee(report.IsPrivate));
 
     private bool MaySee(bool isPrivate) => !isPrivate || !isForVisitor;
 
