@@ -46,8 +46,10 @@ internal static class LessonVerdict
         var wasReplicated = apart.Clusters.Any(other => other != view.Cluster && apart.Of(view.Cluster, other) >= apart.Own(view.Cluster));
         var problem = FindProblem(wasReplicated, missing, downtime);
         var cut = DescribeCut(view.Counts, wasReplicated, downtime);
-        var writes = apart.Clusters.Select(name => (Name: name, Count: apart.Own(name) - atCut.Own(name))).ToArray();
-        var visitsBefore = Number(atCut.Clusters.Sum(atCut.Own));
+        // The first sample comes a moment after the cut. What every database has is exactly what was written before it.
+        Func<string, long> countBefore = wasReplicated ? atCut.Own : apart.Everywhere;
+        var writes = apart.Clusters.Select(name => (Name: name, Count: apart.Own(name) - countBefore(name))).ToArray();
+        var visitsBefore = Number(apart.Clusters.Sum(countBefore));
         var visitsDuring = Wording.List(writes.Select(shop => $"{Number(shop.Count)} in {shop.Name}"));
         // Attendees go on visiting until the lesson ends, and the total includes those visits.
         var visitsAfter = atEnd.CountAdded(apart);

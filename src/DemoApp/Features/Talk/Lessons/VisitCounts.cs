@@ -22,11 +22,12 @@ internal sealed record VisitCounts(ImmutableDictionary<string, ImmutableDictiona
 
     public long Own(string shop) => Of(shop, shop);
 
+    /// <summary>Counts the visits to a shop that every database has.</summary>
+    public long Everywhere(string shop) => Clusters.Min(database => Of(shop, database));
+
     /// <summary>Counts the visits that a shop's own database had earlier, and that some database lacks now.</summary>
     public long CountMissing(VisitCounts earlier) => Clusters.Sum(shop => Math.Max(0, earlier.Own(shop) - Everywhere(shop)));
 
     /// <summary>Counts the visits that every database has now, and that a shop's own database did not have earlier.</summary>
     public long CountAdded(VisitCounts earlier) => Clusters.Sum(shop => Math.Max(0, Everywhere(shop) - earlier.Own(shop)));
-
-    private long Everywhere(string shop) => Clusters.Min(database => Of(shop, database));
 }

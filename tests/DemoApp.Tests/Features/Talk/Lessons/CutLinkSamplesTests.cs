@@ -30,6 +30,23 @@ public sealed class CutLinkSamplesTests
         Assert.Equal([false, true, true, true, false, false], view.Counts.Select(sample => sample.IsCut));
     }
 
+    [Fact]
+    public void Visits_BetweenTheCutAndItsFirstSample_CountAsDuringIt_SoThatTheTextAddsUpToTheChart()
+    {
+        var apart = Counts(Pair(312, 163), Pair(300, 190));
+        var measured = new LessonMeasurements(new("lesson", default, 0, 0, 0), null)
+        {
+            AtCut = Counts(Pair(300, 163), Pair(300, 170)),
+            Apart = apart,
+            AtEnd = Counts(Pair(312, 190), Pair(312, 190)),
+        };
+
+        var view = LessonVerdict.OfCutLink(new("id", "title", "a", "", "") { Counts = [new(24, true, apart.Totals)] }, measured);
+
+        Assert.Equal(Pair(463 + 12, 463 + 27), view.Counts[0].Visits);
+        Assert.EndsWith("Visits before the cut: 463. During it: 12 in a and 27 in b.", view.Text, StringComparison.Ordinal);
+    }
+
     private static VisitCounts Counts(ImmutableDictionary<string, long> inA, ImmutableDictionary<string, long> inB) =>
         new(ImmutableDictionary<string, ImmutableDictionary<string, long>>.Empty.Add("a", inA).Add("b", inB));
 
