@@ -25,7 +25,7 @@ public sealed partial class ReportDownloadTests(ApplicationWithHistory history) 
             files.Add($"{response.Content.Headers.ContentDisposition}");
         }
 
-        string[] extensions = ["md", "json", "xlsx", "csv"];
+        string[] extensions = ["md", "html", "json", "xlsx", "csv"];
         Assert.Equal(extensions.Select(extension => $"attachment; filename=\"report-{Id}.{extension}\""), files);
     }
 

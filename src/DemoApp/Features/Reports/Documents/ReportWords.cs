@@ -41,11 +41,15 @@ internal static class ReportWords
             "Failover for attendees", FailoverSpan, seconds.ToFailOver, "Failed over: first failure → first page another way",
             marks.FailedOverBy is { } way ? $"via {way}" : null, IsShown: seconds.ToFailOver > seconds.Unserved);
         yield return new("Repaired", RepairSpan, seconds.ToRepair, "Repaired: break → its own testdb answers for good");
-        yield return new("Downtime for attendees", DowntimeSpan, seconds.Unserved, "Without a page: first failure → first page again");
+        // Only the headline gives the shop's downtime. This figure differs from it, because attendees refresh when they like.
+        yield return new(
+            "Seen by attendees", $"{DowntimeSpan}, whenever they refreshed", seconds.Unserved,
+            "Without a page: first failure → first page again");
         if (site.Visitor is { } visitor)
         {
             yield return new(
-                "Downtime for the built-in visitor", "total time with errors", visitor.Downtime, "visitor_downtime", IsWhole: true);
+                "Downtime for the built-in visitor", "total time with errors", visitor.Downtime, "visitor_downtime", IsWhole: true,
+                IsShown: false);
             yield return new(
                 "Failover for the built-in visitor", FailoverSpan, visitor.ToFailOver, "visitor_failover", IsWhole: true, IsShown: false);
         }

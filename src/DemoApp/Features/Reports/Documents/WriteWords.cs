@@ -6,6 +6,9 @@ namespace DemoApp.Features.Reports.Documents;
 /// <summary>Words what became of the attendees' writes. It tells those that are lost from those that may yet arrive.</summary>
 internal static class WriteWords
 {
+    /// <summary>That shop says "All 6 of your writes are here", and a team may have used no other.</summary>
+    private const string FrameNote = "The shop inside the console does not count";
+
     /// <summary>Returns the end of a report's sentence, such as "no acknowledged write was lost. 9 of 12 writes were checked."</summary>
     public static string Describe(Report report)
     {
@@ -83,7 +86,8 @@ internal static class WriteWords
         }
         if (report.WritesLost is null)
         {
-            return isRunning ? "attendees have made no writes in this run yet" : "attendees made no writes in this run";
+            var none = isRunning ? "attendees have made no writes in this run yet" : "attendees made no writes in this run";
+            return $"{none}. {FrameNote}";
         }
         return isRunning ? "no acknowledged write has been lost so far" : "no acknowledged write was lost";
     }

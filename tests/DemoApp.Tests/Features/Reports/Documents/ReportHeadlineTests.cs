@@ -7,6 +7,8 @@ namespace DemoApp.Tests.Features.Reports.Documents;
 
 public sealed class ReportHeadlineTests
 {
+    private const string NoWrites = "attendees made no writes in this run. The shop inside the console does not count.";
+
     [Theory]
     [InlineData("ok 500 504 504 failover ok", "Outage in demo-clustera", "The shop in demo-clustera was down for 3 s")]
     [InlineData("ok 500 ok 500 ok", "Outage in demo-clustera", "The shop in demo-clustera was down for 2 s")]
@@ -16,8 +18,21 @@ public sealed class ReportHeadlineTests
     public void Headline_SaysWhatTheVisitorMeasured(string visits, string title, string impact)
     {
         var report = Samples.Visited(visits);
+        Assert.Equal((title, $"{impact}; {NoWrites}"), (ReportHeadline.Title(report), ReportHeadline.Sentence(report)));
+    }
+
+    [Fact]
+    public void Markdown_WhoseAttendeesRefreshedLate_HasOneDowntimeOfTheShop()
+    {
+        var report = Samples.Visited("ok 500 504 504 ok");
+        var site = report.Sites[0] with { Seconds = new(null, null, null, null, Unserved: 1.5) };
+
+        var lines = MarkdownReport.Of(report with { Sites = [site] }).Split('\n');
+
         Assert.Equal(
-            (title, $"{impact}; attendees made no writes in this run."), (ReportHeadline.Title(report), ReportHeadline.Sentence(report)));
+            ["| Shop downtime | errors of the built-in visitor | 3 s |", "| Database downtime | down or silent | 3 s |"],
+            lines.Where(line => line.Contains("downtime", StringComparison.OrdinalIgnoreCase)));
+        Assert.Contains("| Seen by attendees | first error → first success, whenever they refreshed | 1.50 s |", lines);
     }
 
     [Fact]
@@ -67,7 +82,7 @@ public sealed class ReportHeadlineTests
         var report = Samples.Report(seconds: 60, events: [stopped, stopped with { At = Samples.Began.AddSeconds(40), Value = "Serving" }]);
         var marks = report.Sites[0].Times with { StoppedAt = Samples.Began, RepairedAt = Samples.Began.AddSeconds(40) };
         Assert.Equal(
-            "testdb in demo-clustera was down for 40 s; attendees made no writes in this run.",
+            $"testdb in demo-clustera was down for 40 s; {NoWrites}",
             ReportHeadline.Sentence(report with { Sites = [report.Sites[0] with { Times = marks }] }));
     }
 

@@ -30,7 +30,9 @@ public sealed class ReportSentenceTests
         var report = Samples.Visited("ok ok ok") with { EndedAt = null };
 
         Assert.Equal("No outage in demo-clustera so far", ReportHeadline.Title(report));
-        Assert.Equal("demo-clustera is still serving; attendees have made no writes in this run yet.", ReportHeadline.Sentence(report));
+        Assert.Equal(
+            "demo-clustera is still serving; attendees have made no writes in this run yet. The shop inside the console does not count.",
+            ReportHeadline.Sentence(report));
     }
 
     [Fact]
