@@ -49,7 +49,7 @@ internal sealed class AppTest(TestLab lab, TestReport report, TextWriter output)
     {
         var (learner, runner) = (new Learner(lab, application, output), new ScenarioRunner(lab, application));
         var baseline = report.Baseline = await learner.LearnAsync(ct);
-        report.Remarks.AddRange(learner.DescribeStart());
+        report.Costs.AddRange(learner.DescribeStart());
         TextReport.WriteBaseline(report, output);
 
         // The test cannot take a seed back from the user's server, and the command may refuse to seed twice.
@@ -71,7 +71,7 @@ internal sealed class AppTest(TestLab lab, TestReport report, TextWriter output)
         {
             if (runner.FindGaps(scenario, baseline) is [_, ..] gaps)
             {
-                return new(scenario, null) { Gaps = gaps };
+                return new(scenario, null) { Remarks = gaps };
             }
             if (maySeedOnlyOnce && (last is not null || scenario.StartsApplication))
             {
@@ -139,7 +139,7 @@ internal sealed class AppTest(TestLab lab, TestReport report, TextWriter output)
         {
             return await runner.RunAsync(scenario, last.Baseline, ct);
         }
-        var gap = $"The application has not recovered from {last.Scenario.Name}. Restart it, and run this scenario alone.";
-        return new(scenario, null) { Gaps = [gap] };
+        var doubt = new Doubt($"The application has not recovered from {last.Scenario.Name}.", "Restart it, and run this scenario alone.");
+        return new(scenario, null) { Remarks = [doubt] };
     }
 }

@@ -86,19 +86,19 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
     }
 
     /// <summary>Returns remarks on refused probes, on the workers' exits, and on each <c>--ignore</c> that matches nothing.</summary>
-    public IEnumerable<string> DescribeStart()
+    public IEnumerable<Cost> DescribeStart()
     {
         if (Exchanges.Where(Refusals.IsRefused).Select(Refusals.GetName).Distinct().ToList() is [_, ..] refused)
         {
-            yield return $"At connect, {lab.Server.Name} refused {string.Join(", ", refused)}. The client went on without that.";
+            yield return new($"At connect, {lab.Server.Name} refused {string.Join(", ", refused)}. The client went on without that.");
         }
-        foreach (var line in WorkerExit.Describe(application.WorkerExits, Options))
+        foreach (var exits in WorkerExit.Describe(application.WorkerExits, Options))
         {
-            yield return line;
+            yield return exits;
         }
         foreach (var name in Options.Ignored.Where(name => !Exchanges.Any(exchange => exchange.Activity.HasName(name))))
         {
-            yield return $"--ignore '{name}' matches no command so far. Write a command and its key, such as 'INCR rooms:*'.";
+            yield return new($"--ignore '{name}' matches no command so far. Write a command and its key, such as 'INCR rooms:*'.");
         }
     }
 

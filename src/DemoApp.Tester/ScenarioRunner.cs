@@ -9,8 +9,9 @@ namespace DemoApp.Tester;
 /// <summary>Plays one scenario at the address that the faults hit, and watches the application until there is a verdict.</summary>
 internal sealed class ScenarioRunner(TestLab lab, Application application)
 {
-    private const string NoPacketDrop = "The connections only stopped answering, so TCP-level timeouts could not take effect. "
-        + "To drop packets, the test needs Linux, and on newer kernels root or CAP_NET_ADMIN.";
+    private static readonly Cost NoPacketDrop = new(
+        "The connections only stopped answering, so TCP-level timeouts could not take effect. "
+        + "To drop packets, the test needs Linux, and on newer kernels root or CAP_NET_ADMIN.");
 
     /// <summary>How long the requests run before a fault, if they were paused.</summary>
     public static readonly TimeSpan RunUp = TimeSpan.FromMilliseconds(400);
@@ -25,7 +26,7 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
     private bool HasExited => application.ExitCode is not null;
 
     /// <summary>Returns why playing the scenario would show nothing.</summary>
-    public string[] FindGaps(Scenario scenario, Baseline baseline)
+    public Doubt[] FindGaps(Scenario scenario, Baseline baseline)
     {
         if (baseline.Expectations is [])
         {
@@ -34,12 +35,13 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
         var refusesByFlag = scenario.Steps(Options).Any(step => step.Mode is ProxyMode.ReadOnly or ProxyMode.OutOfMemory);
         if (refusesByFlag && !lab.First.Scripts.Flags.AreKnown)
         {
-            return [$"COMMAND is not allowed on {lab.Server.Name}, so the test cannot tell which commands to refuse."];
+            var observed = $"COMMAND is not allowed on {lab.Server.Name}, so the test cannot tell which commands to refuse.";
+            return [new(observed, "Allow COMMAND for that user, or use --server.")];
         }
         if (Options.Attaches && (scenario.StartsApplication || scenario.NeedsSecondCluster))
         {
             var need = scenario.StartsApplication ? "start the application" : "give the application a second address";
-            return [$"The test must {need} for this. Put its command after --."];
+            return [new($"The test must {need} for this.", "Put its command after --.")];
         }
         return [];
     }
@@ -54,7 +56,8 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
         }
         if (lab.Sentinel is { } group && !await group.HealAsync(ct))
         {
-            return new(scenario, null) { Gaps = ["The Sentinels did not agree on a healthy master and replica. Run this scenario alone."] };
+            var doubt = new Doubt("The Sentinels did not agree on a healthy master and replica.", "Run this scenario alone.");
+            return new(scenario, null) { Remarks = [doubt] };
         }
         // A request of the run-up may still be waiting when the fault begins, so a stall in the run-up counts too.
         using var stalls = new StallMonitor(lab.Log, lab.Time);
@@ -78,11 +81,11 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
         }
         if (FindSentinelTrouble(seen) is { } trouble)
         {
-            return stalls.AddTo(new(scenario, seen) { Summary = "not as planned", Gaps = [trouble] });
+            return stalls.AddTo(new(scenario, seen) { Summary = "not as planned", Remarks = [trouble] });
         }
         var rules = new StallRules(seen);
         var result = rules.Decide();
-        var remarks = Describe(seen);
+        var costs = FindCosts(seen);
 
         // The check sees the connections that the application is left with, and needs an address that answers.
         if (lab.First.Mode == ProxyMode.Silent)
@@ -98,7 +101,8 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
         return stalls.AddTo(result with
         {
             Failures = [.. result.Failures, .. checkDuring.Failures, .. checkAfter.Failures],
-            Remarks = [.. result.Remarks, .. remarks, .. exits, .. checkDuring.Output, .. checkAfter.Output],
+            FailureNotes = [.. result.FailureNotes, .. checkDuring.Output, .. checkAfter.Output],
+            Remarks = [.. result.Remarks, .. costs, .. exits],
         });
     }
 
@@ -171,14 +175,15 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
     }
 
     /// <summary>The application cannot be blamed if the Sentinels changed the master less or more often than the scenario asks.</summary>
-    private string? FindSentinelTrouble(Observation seen)
+    private Doubt? FindSentinelTrouble(Observation seen)
     {
         if (seen is { Scenario.FailsOver: true, Failover: null })
         {
-            return $"The Sentinels named no new master within {Wording.Format(SentinelGroup.Timeout)}. Run the scenario again.";
+            return new($"The Sentinels named no new master within {Wording.Format(SentinelGroup.Timeout)}.", "Run the scenario again.");
         }
         return lab.Sentinel?.CountSwitches(seen.BeganAt) > (seen.Scenario.FailsOver ? 1 : 0)
-            ? "The Sentinels changed the master on their own, which an overloaded machine can cause. Run the scenario again." : null;
+            ? new("The Sentinels changed the master on their own, which an overloaded machine can cause.", "Run the scenario again.")
+            : null;
     }
 
     /// <summary>Resumes the requests, and finds the processes of a worker's application that outlive a job.</summary>
@@ -222,13 +227,13 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
         return (new StallRules(after).AddRelapses(result), check with { Output = [.. check.Output, .. output] });
     }
 
-    private string[] Describe(Observation seen) => seen switch
+    private Cost[] FindCosts(Observation seen) => seen switch
     {
         { ExitCode: not null } => [],
         { Scenario.LosesData: true } when JobRules.DescribeErased(seen, lab.Log.Read(application.StartedAt)) is { } erased => [erased],
         _ when seen.Had(ProxyMode.DeadConnections) && !lab.First.DropsPackets => [NoPacketDrop],
         _ when seen.Scenario.NeedsSecondCluster && !lab.Server.IsReplicated =>
-            [$"Both addresses lead to {lab.Server.Name}, so replication was not tested."],
+            [new($"Both addresses lead to {lab.Server.Name}, so replication was not tested.")],
         _ => [],
     };
 }

@@ -118,6 +118,16 @@ public sealed class BaselineTests
         Assert.Equal(isUnread ? [push.Activity] : [], baseline.UnreadPushes);
     }
 
+    [Fact]
+    public void Queue_ThatATimerFills_IsUnreadToo()
+    {
+        var push = Command("jobs", 0) with { Activity = new(ActivityKind.Command, "LPUSH", "jobs"), IsPush = true };
+
+        var baseline = new OwnWork(new([new(push.Activity)], []), [push], From, Now, Now, default).Complete([]);
+
+        Assert.Equal([push.Activity], baseline.UnreadPushes);
+    }
+
     // Each character is a command on one connection: it works (+), is refused (x), or is a refused part of the handshake (h).
     [Theory]
     [InlineData("h", false)]

@@ -53,7 +53,7 @@ public sealed class RecordedRuleTests
     [InlineData("outbox", UrlWithId, "PASS.*Written although the request failed: (19|20|21) requests(?!.*twice)")]
     [InlineData("outbox broken", UrlWithId, "PASS.*Written twice: (19|20|21) requests")]
     [InlineData("store", Url, "PASS(?!.*RPUSH)")]
-    [InlineData("store broken", Url, "PASS.*Writes are missing: at least (18|19|20|21) requests succeeded without RPUSH jobs")]
+    [InlineData("store broken", Url, "NOT JUDGED.*Doubt: Writes are missing: at least (18|19|20|21) requests succeeded without RPUSH")]
     [InlineData("outbox", Url, @"PASS.*Redis got (19|20|21) more writes \(RPUSH jobs\) than there were successful requests")]
     public Task Writes_AreComparedWithTheRequests(string app, string url, string result) => AssertAsync(result, app, "outage", url);
 

@@ -6,7 +6,7 @@ namespace DemoApp.Tester.Tests;
 
 public sealed class StallMonitorTests
 {
-    private static readonly ScenarioResult Passed = new(Scenario.All[0], null) { Remarks = ["20 × 200"] };
+    private static readonly ScenarioResult Passed = new(Scenario.All[0], null) { Remarks = [new Cost("20 × 200")] };
 
     [Theory]
     [InlineData(0, new[] { 50, 199, 199, 199, 199 })]

@@ -30,10 +30,10 @@ public sealed class StallRulesTests
 
         Assert.Equal("longest wait 3.0 s, back after 0.1 s", result.Summary);
         Assert.Equal(
-            "A request took longer than 2.0 s.\n"
-            + "The test itself stalled for 2.0 s, which can account for that. Run it again when the machine is less busy.\n"
-            + "Without that time: longest wait 1.0 s, back after 0.1 s.",
-            Assert.Single(result.Gaps));
+            "Doubt: A request took longer than 2.0 s.\n"
+            + "The test itself stalled for 2.0 s, which can account for that. Without that time: longest wait 1.0 s, back after 0.1 s.\n"
+            + "Run it again when the machine is less busy.",
+            Assert.Single(result.Doubts).Text);
     }
 
     [Fact]
@@ -70,7 +70,7 @@ public sealed class StallRulesTests
         var result = Decide(Wait(VerdictTests.Observe("+?....|+++"), request: 1, seconds: 3) with { ExitCode = 1 }, -3, 0);
 
         Assert.Equal("The application exited with code 1.", Assert.Single(result.Failures));
-        Assert.StartsWith("The test itself stalled for 3.0 s, which does not account", result.Remarks[^1], StringComparison.Ordinal);
+        Assert.Matches("^The test itself stalled for 3.0 s, which does not account", Assert.Single(result.FailureNotes));
     }
 
     [Fact]

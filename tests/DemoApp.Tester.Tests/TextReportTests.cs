@@ -30,6 +30,16 @@ public sealed class TextReportTests
         SimulatedTest.Run(Service with { Scenario = "dead-connections", Defect = Defect.Hangs }));
 
     [Fact]
+    public void Doubts_AreNotJudged_AndSayWhatToAdd() => Check(
+        "doubts",
+        SimulatedTest.Run(Service with { HasId = false, Defect = Defect.Drops }),
+        SimulatedTest.Run(Service with { Scenario = "node-failure", Defect = Defect.NeverStarts }));
+
+    [Fact]
+    public void Producer_WithNoWorker_Passes_AndTheVerdictNamesTheFlag() =>
+        Check("no-worker", SimulatedTest.Run(Service with { Shape = Shape.Producer }));
+
+    [Fact]
     public void WaitThatWasNotMeasured_WithoutMaxWait_PassesAndSaysSoLast() => Check("waits-not-judged", Play(Worker));
 
     [Fact]

@@ -229,6 +229,25 @@ public sealed class VerdictTests
         Assert.Equal("no table for 𠮷", xml.XPathSelectElement("//testcase[@name='dead-connections']/error")!.Value);
     }
 
+    [Theory]
+    [InlineData(false, 2, "error")]
+    [InlineData(true, 1, "failure")]
+    public void JUnit_HasEachDoubt_AlsoBesideAFailure(bool fails, int exitCode, string element)
+    {
+        var result = new ScenarioResult(Scenario.All[0], null)
+        {
+            Failures = fails ? ["Too late."] : [],
+            Remarks = [new Cost("Written twice."), new Doubt("Writes are missing.", "Add {id}.")],
+        };
+        var report = new TestReport(new(["app"]), default) { Results = { result } };
+
+        var scenario = JUnitReport.Create(report).XPathSelectElement("//testcase[@name='outage']")!;
+
+        Assert.Equal(exitCode, report.ExitCode);
+        Assert.Equal([element, "system-out"], scenario.Elements().Select(child => child.Name.LocalName));
+        Assert.Equal("not played\nWritten twice.\nDoubt: Writes are missing.\nAdd {id}.", scenario.Element("system-out")!.Value);
+    }
+
     private static ScenarioResult Decide(Observation seen) => new Judge(new(seen)).Decide();
 
     private static RequestSample ToRequest(TimeSpan startedAt, TimeSpan? endedAt, int status) =>

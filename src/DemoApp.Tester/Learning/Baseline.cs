@@ -23,7 +23,7 @@ internal sealed record Baseline(IReadOnlyList<Expectation> Expectations, IReadOn
 
     public IReadOnlyList<DeclaredWorker> DeclaredWorkers { get; init; } = [];
 
-    /// <summary>The commands with which the requests fill a list or a stream that nothing reads.</summary>
+    /// <summary>The commands with which the application fills a list or a stream that nothing reads.</summary>
     public IReadOnlyList<Activity> UnreadPushes { get; init; } = [];
 
     /// <summary>Whether it sends commands to the Sentinels' replica, which is node 1 until the first failover.</summary>

@@ -48,6 +48,9 @@ internal sealed record Expectation(Activity Activity, bool IsPrefix = false)
     /// <summary>How many workers this one stands for.</summary>
     public Readers Readers { get; init; } = Readers.One;
 
+    /// <summary>It is null if the workers block, or found their queue empty too rarely in the watch.</summary>
+    public PollRate? PollRate { get; init; }
+
     /// <summary>Whether it waits for its jobs in Redis, and does not poll.</summary>
     public bool Blocks => BlocksFor >= MinBlock;
 

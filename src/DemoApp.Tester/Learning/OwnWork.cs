@@ -53,7 +53,7 @@ internal sealed class OwnWork(
     /// <summary>A library may move a job through several keys, so a job that was taken from any queue counts.</summary>
     private IEnumerable<Activity> FindUnreadPushes()
     {
-        var pushes = work.Where(exchange => exchange.IsPush && steady.IsPrompted(exchange)).Select(push => push.Activity).ToHashSet();
+        var pushes = work.Where(exchange => exchange.IsPush && MayQueueJobs(exchange)).Select(push => push.Activity).ToHashSet();
         var others = work.FindAll(exchange => !pushes.Contains(exchange.Activity) || IsOwn(exchange));
         if (others.Exists(exchange => exchange.GotJob))
         {
@@ -64,6 +64,10 @@ internal sealed class OwnWork(
         var readKeys = reads.Select(read => read.Activity.Target).Concat(others.SelectMany(fetch => fetch.Queues)).ToHashSet();
         return pushes.Where(push => !readKeys.Contains(push.Target));
     }
+
+    /// <summary>Beside a worker, a push that no request causes is more likely a queue library's bookkeeping.</summary>
+    private bool MayQueueJobs(Exchange push) =>
+        steady.IsPrompted(push) || (Queues is [] && steady.Expectations.Any(expected => expected.Matches(push)));
 
     private List<Fetches> GroupFetches()
     {
@@ -103,7 +107,12 @@ internal sealed class OwnWork(
         var readers = Readers.Learn(worker, reads, from, quietFrom, now);
         // A fault can bring staggered workers into step, and all then pause for as long as each one does.
         worker = worker with { Readers = readers, Interval = new[] { worker.Interval, readers.Interval }.Max() };
-        return new(worker, own, now - fetches.Max(fetch => fetch.EndedAt ?? now), MayHaveMoreReaders(worker, reads));
+        var polls = reads.FindAll(read => read.IsEmpty && read.SentAt >= from && read.SentAt >= quietFrom);
+        worker = worker with { PollRate = worker.Blocks ? null : PollRate.Learn(polls, now) };
+
+        // A slower poller would not show its rate in the time that is left.
+        var awaitsRate = worker is { Blocks: false, PollRate: not { IsSettled: true } } && 3 * worker.Interval <= maxSleep;
+        return new(worker, own, now - fetches.Max(fetch => fetch.EndedAt ?? now), awaitsRate || MayHaveMoreReaders(worker, reads));
     }
 
     /// <summary>Workers that are busy or asleep show their number only after a while.</summary>

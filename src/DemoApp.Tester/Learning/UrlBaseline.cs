@@ -27,8 +27,11 @@ internal sealed record UrlBaseline(string Url, IReadOnlyList<int> Statuses)
     /// <summary>How long a slow page takes while Redis is healthy; zero for a fast one.</summary>
     public TimeSpan Latency { get; init; }
 
-    /// <summary>The first write that each request causes exactly once; null if there is none.</summary>
+    /// <summary>The first write that each request causes exactly once, to a key that it does not read; null if there is none.</summary>
     public Expectation? CountedWrite { get; init; }
+
+    /// <summary>The first such write to a key that the request also reads, as a cache does; null if there is none.</summary>
+    public Expectation? WriteAfterRead { get; init; }
 
     public string StatusText => string.Join(" or ", Statuses);
 
@@ -53,6 +56,11 @@ internal sealed record UrlBaseline(string Url, IReadOnlyList<int> Statuses)
         var pings = MostCause(served, exchanges.FindAll(exchange => exchange.Activity.Command is "PING"));
         var tokens = exchanges.SelectMany(exchange => exchange.Tokens).ToHashSet();
         var watched = exchanges.FindAll(exchange => exchange.SentAt >= requests[0].StartedAt && !exchange.IsFromWorker);
+        // A worker's commands may follow each request too, but later and less closely than the request's own.
+        var writes = expectations.Where(expected => IsWrittenOnce(requests, watched.FindAll(expected.Matches)))
+            .OrderByDescending(expected => CountCauses(requests, watched.FindAll(expected.Matches)))
+            .ThenBy(expected => watched.FindIndex(expected.Matches))
+            .ToList();
         return new(served[0].Url, [.. served.Select(request => request.Status!.Value).Distinct().Order()])
         {
             UsesRedis = sendsCommands || pings,
@@ -61,12 +69,8 @@ internal sealed record UrlBaseline(string Url, IReadOnlyList<int> Statuses)
             ReadsBeforeWriting = served.TrueForAll(request => ReadsFirst(request, exchanges)),
             // The writes of the latest requests may still be in a queue of the application's.
             WritesTokens = served.Take((served.Count + 1) / 2).All(request => tokens.Contains(request.Number)),
-            // A worker's commands may follow each request too, but later and less closely than the request's own.
-            CountedWrite = expectations.Where(expected => IsWrittenOnce(requests, watched.FindAll(expected.Matches)))
-                .Where(expected => !FillsACache(expected, requests, watched))
-                .OrderByDescending(expected => CountCauses(requests, watched.FindAll(expected.Matches)))
-                .ThenBy(expected => watched.FindIndex(expected.Matches))
-                .FirstOrDefault(),
+            CountedWrite = writes.Find(write => !IsAlsoRead(write, requests, watched)),
+            WriteAfterRead = writes.Find(write => IsAlsoRead(write, requests, watched)),
         };
     }
 
@@ -83,8 +87,7 @@ internal sealed record UrlBaseline(string Url, IReadOnlyList<int> Statuses)
         && Math.Abs(writes.Sum(write => write.Count) - requests.Count) <= 1
         && MostCause(requests, writes);
 
-    /// <summary>A request that reads the key which it writes is meant to do without both while Redis is down.</summary>
-    private static bool FillsACache(Expectation write, List<RequestSample> requests, List<Exchange> exchanges) => MostCause(
+    private static bool IsAlsoRead(Expectation write, List<RequestSample> requests, List<Exchange> exchanges) => MostCause(
         requests, exchanges.FindAll(read => read is { IsWrite: false, IsWork: true } && read.Activity.Target == write.Activity.Target));
 
     private static bool MostCause(List<RequestSample> requests, List<Exchange> exchanges) =>

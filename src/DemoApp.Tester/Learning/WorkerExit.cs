@@ -7,8 +7,8 @@ namespace DemoApp.Tester.Learning;
 internal sealed record WorkerExit(int Worker, TimeSpan At, int Code, string[] Output)
 {
     /// <summary>Says how often each worker exited, and adds the output of its first exit, which shows the cause.</summary>
-    public static IEnumerable<string> Describe(IEnumerable<WorkerExit> exits, AppTestOptions options) =>
-        exits.GroupBy(exit => exit.Worker).SelectMany(ofWorker =>
+    public static IEnumerable<Cost> Describe(IEnumerable<WorkerExit> exits, AppTestOptions options) =>
+        exits.GroupBy(exit => exit.Worker).Select(ofWorker =>
         {
             var first = ofWorker.First();
             var times = ofWorker.Count() > 1 ? $" {ofWorker.Count()} times, first" : "";
@@ -16,6 +16,6 @@ internal sealed record WorkerExit(int Worker, TimeSpan At, int Code, string[] Ou
             // Many workers exit in every scenario, and their stack traces would bury the verdicts.
             var exception = first.Output.LastOrDefault(OutputTail.NamesException);
             var lines = options.IsVerbose || exception is null ? first.Output : [exception];
-            return lines.Select(line => $"  | {line}").Prepend(sentence);
+            return new Cost(string.Join('\n', lines.Select(line => $"| {line}").Prepend(sentence)));
         });
 }

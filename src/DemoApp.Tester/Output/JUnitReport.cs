@@ -27,10 +27,10 @@ internal static class JUnitReport
                     result.Verdict switch
                     {
                         Verdict.Failed => Problem("failure", result.Summary, result.Failures),
-                        Verdict.NotJudged => Problem("error", "The scenario was not judged.", result.Gaps),
+                        Verdict.NotJudged => Problem("error", "The scenario was not judged.", result.Doubts.Select(doubt => doubt.Text)),
                         _ => null,
                     },
-                    new XElement("system-out", Join([result.Summary, .. result.Details, .. result.Remarks, .. result.LastOutput])))),
+                    new XElement("system-out", Describe(result)))),
                 notRun.Select(scenario => Case(scenario, default, Problem("error", "The scenario could not be run.", [report.Error]))),
                 new XElement("system-out", Join(report.NotJudged)))));
 
@@ -41,6 +41,9 @@ internal static class JUnitReport
             new XAttribute("time", Math.Round(duration.TotalSeconds, 3)),
             content);
     }
+
+    private static string Describe(ScenarioResult result) => Join(
+        [result.Summary, .. result.Details, .. result.Remarks.Select(remark => remark.Text), .. result.FailureNotes, .. result.LastOutput]);
 
     private static XElement Property(string name, double value) =>
         new("property", new XAttribute("name", name), new XAttribute("value", value));

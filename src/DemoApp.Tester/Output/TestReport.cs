@@ -19,8 +19,8 @@ internal sealed class TestReport(AppTestOptions options, DateTimeOffset startedA
     /// <summary>What was learned at the first start.</summary>
     public Baseline? Baseline { get; set; }
 
-    /// <summary>Remarks on the application while Redis was healthy.</summary>
-    public List<string> Remarks { get; } = [];
+    /// <summary>The remarks from the time when Redis was healthy. A doubt belongs to a scenario, whose verdict it decides.</summary>
+    public List<Cost> Costs { get; } = [];
 
     public List<ScenarioResult> Results { get; } = [];
 

@@ -8,9 +8,10 @@ internal static class TextReport
 {
     public static void WriteBaseline(TestReport report, TextWriter output)
     {
-        foreach (var line in report.DescribeLearned(report.IsBrief).Select(learned => $"It {learned}").Concat(report.Remarks))
+        var learned = report.DescribeLearned(report.IsBrief).Select(line => $"It {line}");
+        foreach (var line in learned.Concat(report.Costs.Select(cost => cost.Text)))
         {
-            output.WriteLine($"  {OutputTail.ToPlainText(line)}");
+            output.WriteLine($"  {OutputTail.ToPlainText(line).ReplaceLineEndings($"{output.NewLine}    ")}");
         }
     }
 
@@ -26,7 +27,11 @@ internal static class TextReport
                 var label = TestReport.Label(result.Verdict).PadRight(labelWidth);
                 output.WriteLine($"{label}  {result.Scenario.Name.PadRight(width)}  {result.Summary}");
                 var details = report.IsBrief ? [] : result.Details;
-                string[] lines = [.. result.Failures, .. details, .. result.Gaps, .. result.Remarks, .. QuoteOutputOnce(report, result)];
+                string[] lines =
+                [
+                    .. result.Failures, .. details, .. result.Doubts.Select(doubt => doubt.Text), .. result.Costs.Select(cost => cost.Text),
+                    .. result.FailureNotes, .. QuoteOutputOnce(report, result),
+                ];
                 foreach (var line in lines)
                 {
                     output.WriteLine($"      {line.ReplaceLineEndings($"{output.NewLine}        ")}");

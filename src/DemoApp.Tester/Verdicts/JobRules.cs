@@ -20,33 +20,42 @@ internal sealed class JobRules(Observation seen)
 
     /// <summary>Counts the jobs that were waiting in Redis when it lost its data.</summary>
     /// <param name="exchanges">All since the application's start, because a backlog may be older than the scenario.</param>
-    public static string? DescribeErased(Observation seen, IReadOnlyList<Exchange> exchanges) =>
+    public static Cost? DescribeErased(Observation seen, IReadOnlyList<Exchange> exchanges) =>
         HasJobs(seen.Baseline) && FindWaiting(exchanges, seen.BeganAt).Count is > 0 and var count
-            ? $"The restart erased {Wording.Count(count, "job")} that Redis had accepted and no worker had taken." : null;
+            ? new($"The restart erased {Wording.Count(count, "job")} that Redis had accepted and no worker had taken.") : null;
 
-    /// <summary>Says that nothing has taken what the requests queue, before the fault or since.</summary>
-    public string? DescribeUnread()
+    /// <summary>Jobs that nothing has taken, before the fault or since, are a doubt unless the user expects no worker.</summary>
+    public Remark? DescribeUnread()
     {
         var pushes = seen.Baseline.UnreadPushes;
         if (pushes is [] || seen.Exchanges.Any(exchange => exchange.GotJob && !pushes.Contains(exchange.Activity)))
         {
             return null;
         }
-        return $"No worker took what the requests queued with {pushes[0]}.";
+        var unread = $"No worker took what the application queued with {pushes[0]}.";
+        if (seen.Options.ExpectsNoWorker)
+        {
+            return new Cost($"{unread} With --no-worker, the verdict does not cover those jobs.");
+        }
+        var remedy = seen.Options.Workers is []
+            ? "Start the worker with --worker COMMAND. If this service only produces, add --no-worker."
+            : $"Let the worker read that queue, or add --ignore '{pushes[0]}'.";
+        return new Doubt(unread, remedy);
     }
 
     /// <summary>A backlog is no failure. It is not mentioned if the worker was not due yet for any of its jobs.</summary>
-    public string? DescribeBacklog()
+    public Cost? DescribeBacklog()
     {
         var due = seen.Now - seen.Baseline.Workers.Select(worker => worker.MaxPause).DefaultIfEmpty().Max();
         var from = seen.Scenario.LosesData ? seen.BeganAt : TimeSpan.Zero;
         var backlog = accepted.FindAll(request => request.StartedAt >= from && waiting.Contains(request.Number));
         return HasJobs(seen.Baseline) && backlog.Exists(request => request.EndedAt < due)
-            ? $"{backlog.Count} of the {accepted.Count} jobs that were accepted in this scenario were still waiting at its end." : null;
+            ? new($"{backlog.Count} of the {accepted.Count} jobs that were accepted in this scenario were still waiting at its end.")
+            : null;
     }
 
     /// <summary>Redis keeps no message, so one that is published while the application's subscriber is away is gone.</summary>
-    public string? DescribeUndelivered()
+    public Cost? DescribeUndelivered()
     {
         var channels = seen.Baseline.Expectations.Where(expected => expected.Kind == ActivityKind.Subscription).ToList();
         var messages = seen.Exchanges
@@ -54,7 +63,7 @@ internal sealed class JobRules(Observation seen)
                 channel => FileSystemName.MatchesSimpleExpression(channel.Name, exchange.Activity.Target, ignoreCase: false)))
             .ToList();
         var lost = messages.Where(message => message.IsEmpty).Sum(message => message.Count);
-        return lost == 0 ? null : $"{lost} of {messages.Sum(message => message.Count)} published messages reached no subscriber.";
+        return lost == 0 ? null : new($"{lost} of {messages.Sum(message => message.Count)} published messages reached no subscriber.");
     }
 
     private static bool HasJobs(Baseline baseline) => baseline.Workers.Any() && baseline.Urls.Any(url => url.IsDelivered);

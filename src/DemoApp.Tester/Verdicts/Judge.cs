@@ -23,7 +23,7 @@ internal sealed class Judge(RecoveryStatus status)
             }
             return status.IsBack
                 && !seen.Requests.Any(request => seen.IsUndecided(request) && request.StartedAt < seen.ReturnedAt + status.BackAfter)
-                && Writes.All(writes => writes.FindLost() is null);
+                && Writes.All(writes => writes.FindLost() is null && writes.FindMissing() is null);
         }
     }
 
@@ -44,10 +44,15 @@ internal sealed class Judge(RecoveryStatus status)
         && !status.Recoveries.Any(recovery => recovery.Expectation == queue.Recovery.Expectation && recovery.IsLate));
 
     /// <summary>The requests pause only when all else is back, and without that pause the number may be too low.</summary>
-    private IEnumerable<string> DoubtfulReaders =>
-        LateReaders.Where(queue => !queue.IsProof && !queue.NeedsPause).Select(queue => queue.DescribeDoubt()).Distinct();
+    private IEnumerable<Doubt> DoubtfulReaders =>
+        LateReaders.Where(queue => !queue.IsProof && !queue.NeedsPause).Select(queue => queue.DescribeDoubt());
 
-    private IEnumerable<string> Costs =>
+    /// <summary>Fewer connections say the same as a lower rate, and more exactly.</summary>
+    private IEnumerable<Doubt> DoubtfulPollers => status.Pollers
+        .Where(queue => queue.HasDropped && !LateReaders.Any(readers => readers.Recovery.Expectation == queue.Worker))
+        .Select(queue => queue.DescribeDoubt());
+
+    private IEnumerable<string> FailedRequests =>
         Writes.Select(writes => writes.FindLost()).Concat(Statuses.Values.Select(url => url.FindUnserved())).OfType<string>();
 
     public ScenarioResult Decide()
@@ -55,25 +60,25 @@ internal sealed class Judge(RecoveryStatus status)
         var isExplained = FindLate().ToLookup(status.IsExplainedByBacklog);
         var late = isExplained[false].ToList();
         var worker = FindStoppedWorker(late);
-        string?[] jobs =
+        Remark?[] remarks =
         [
-            worker is null && !LateReaders.Any() ? DescribeUncounted() : null,
+            .. Statuses.Values.Select(url => url.Describe()),
+            .. Writes.SelectMany(writes => writes.FindRemarks()),
+            .. new GapRules(seen).Find([.. isExplained[true]]),
+            .. DoubtfulReaders,
+            .. DoubtfulPollers,
+            worker is null ? DescribeUncounted() : null,
             worker is null ? Jobs.DescribeBacklog() : null,
-            Jobs.DescribeUndelivered(), DescribeMissingWorker(),
+            Jobs.DescribeUndelivered(),
         ];
         return new(seen.Scenario, seen)
         {
             Summary = Summarize(),
             IsWaitUnmeasured = Waits.IsUnmeasured,
             Recoveries = status.Recoveries,
-            Failures = [.. JoinByAdvice([.. FindFailures(late, worker)]), .. Costs],
+            Failures = [.. JoinByAdvice([.. FindFailures(late, worker)]), .. FailedRequests],
             Details = worker is null || seen.ExitCode is not null ? [] : [.. DescribeWork(late).Select(failure => failure.Problem)],
-            Gaps = [.. new GapRules(seen).Find([.. isExplained[true]]), .. DoubtfulReaders],
-            Remarks =
-            [
-                .. Statuses.Values.Select(url => url.Describe()), .. Writes.SelectMany(writes => writes.FindRemarks()),
-                .. jobs.OfType<string>(),
-            ],
+            Remarks = [.. remarks.OfType<Remark>().Distinct()],
         };
     }
 
@@ -81,7 +86,7 @@ internal sealed class Judge(RecoveryStatus status)
     public IEnumerable<string> FindProblems()
     {
         var late = FindLate().Where(recovery => !status.IsExplainedByBacklog(recovery)).ToList();
-        return FindFailures(late, FindStoppedWorker(late)).Select(failure => failure.Problem).Concat(Costs);
+        return FindFailures(late, FindStoppedWorker(late)).Select(failure => failure.Problem).Concat(FailedRequests);
     }
 
     /// <summary>For the time from the start of <c>--check</c>, with its end as the return, says what has not stayed back.</summary>
@@ -102,8 +107,8 @@ internal sealed class Judge(RecoveryStatus status)
     }
 
     /// <summary>Says which queues have lost a reader during <c>--check</c>. That is no failure, because it may be busy.</summary>
-    public IEnumerable<string> FindMissingReaders() =>
-        LateReaders.Where(queue => queue.Recovery.After is null).Select(queue => queue.DescribeDoubt()).Distinct();
+    public IEnumerable<Doubt> FindMissingReaders() =>
+        LateReaders.Where(queue => queue.Recovery.After is null).Select(queue => queue.DescribeDoubt()).Concat(DoubtfulPollers).Distinct();
 
     /// <summary>Problems with the same advice share an entry. The advice follows on lines of its own, and no line is repeated.</summary>
     private static IEnumerable<string> JoinByAdvice(List<(string Problem, string? Advice)> failures)
@@ -140,7 +145,7 @@ internal sealed class Judge(RecoveryStatus status)
         {
             return $"not back after {Format(seen.Now - seen.ReturnedAt)}";
         }
-        if (!status.AreReadersBack)
+        if (!status.AreReadersBack || status.Pollers.Any(queue => queue.HasDropped))
         {
             return $"partly back after {Format(after)}";
         }
@@ -148,20 +153,16 @@ internal sealed class Judge(RecoveryStatus status)
     }
 
     /// <summary>Only reads that wait at once prove the number of workers, so the verdict says what it covers without them.</summary>
-    private string? DescribeUncounted()
+    private Cost? DescribeUncounted()
     {
         var names = seen.Baseline.Workers.Where(worker => !worker.Readers.WaitAtOnce).Select(worker => worker.Name).Distinct().ToList();
-        if (names is [] || seen.ExitCode is not null)
+        if (names is [] || seen.ExitCode is not null || LateReaders.Any() || DoubtfulPollers.Any())
         {
             return null;
         }
-        return $"The test can count only the lasting connections that send {Join(names, MaxNamed)}, not the workers behind them.\n"
-            + "If workers share a connection, or connect for each read, start each with its own --worker.";
+        return new($"The test can count only the lasting connections that send {Join(names, MaxNamed)}, not the workers behind them.\n"
+            + "If workers share a connection, or connect for each read, start each with its own --worker.");
     }
-
-    /// <summary>A web process may be tested without its worker on purpose, so this is only a remark.</summary>
-    private string? DescribeMissingWorker() => seen.Options.Workers is [] && Jobs.DescribeUnread() is { } unread
-        ? $"{unread} If one should, start it with --worker COMMAND, and the test waits for it." : null;
 
     /// <summary>Deliveries also end when the requests queue nothing, which is not the worker's failure.</summary>
     private Recovery? FindStoppedWorker(List<Recovery> late) => late.Find(recovery => recovery.Expectation?.IsWorker is true)

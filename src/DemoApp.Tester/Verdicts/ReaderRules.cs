@@ -65,9 +65,9 @@ internal sealed class ReaderRules
     }
 
     /// <summary>Says why the difference is no proof, and how to get one.</summary>
-    public string DescribeDoubt() => $"{Describe()}\n"
-        + "The test cannot tell a worker that has stopped from one that is busy, or from a pool that has shrunk.\n"
-        + "Start each worker with its own --worker, or give the pool a fixed size and short jobs.";
+    public Doubt DescribeDoubt() => new(
+        $"{Describe()}\nThe test cannot tell a worker that has stopped from one that is busy, or from a pool that has shrunk.",
+        "Start each worker with its own --worker, or give the pool a fixed size and short jobs.");
 
     /// <summary>A worker may have started after the watch. The second cluster has one port for all, so all are counted there.</summary>
     private int CountNeeded()

@@ -31,12 +31,17 @@ internal sealed class RecoveryStatus
         }
         var workers = recoveries.Where(recovery => recovery is { Expectation.IsWorker: true, After: not null });
         Readers = [.. workers.Select(recovery => new ReaderRules(seen, recovery.Expectation!, rules)).Where(queue => queue.Needed > 1)];
+        var pollers = workers.Where(recovery => recovery is { IsLate: false, Expectation.PollRate: not null });
+        Pollers = [.. pollers.Select(recovery => new PollerRules(seen, recovery, rules))];
     }
 
     public Observation Seen { get; }
 
     /// <summary>The queues that several workers read, and at least one of them reads again.</summary>
     public IReadOnlyList<ReaderRules> Readers { get; }
+
+    /// <summary>The queues that were polled at a known rate, and whose first poller is back in time.</summary>
+    public IReadOnlyList<PollerRules> Pollers { get; }
 
     public bool AreReadersBack => Readers.All(queue => queue.Recovery.After is not null);
 
@@ -48,9 +53,10 @@ internal sealed class RecoveryStatus
         ? recoveries.Select(recovery => recovery.After).DefaultIfEmpty(TimeSpan.Zero).Max() : null;
 
     /// <summary>Whether all else is back, and the requests must now pause, because their commands hide a worker's.</summary>
-    public bool NeedsPause => (HasUnprovenWork || Readers.Any(queue => queue.NeedsPause)) && BackAfter is not null;
+    public bool NeedsPause => BackAfter is not null
+        && (HasUnprovenWork || Readers.Any(queue => queue.NeedsPause) || Pollers.Any(queue => queue.NeedsPause));
 
-    public bool IsBack => !HasUnprovenWork && BackAfter is not null && AreReadersBack;
+    public bool IsBack => !HasUnprovenWork && BackAfter is not null && AreReadersBack && Pollers.All(queue => queue.IsBack);
 
     /// <summary>Whether whatever is not back by now has missed its limit.</summary>
     public bool IsOverdue
@@ -62,7 +68,8 @@ internal sealed class RecoveryStatus
             var ownRounds = Seen.Baseline.Expectations.Where(expected => expected.IsOwn).Select(expected => 2 * expected.ConfirmationTime);
             var pauseEnd = Seen.QuietFrom + ownRounds.DefaultIfEmpty().Max();
             var readersEnd = Readers.Where(queue => queue.Recovery.After is null).Max(queue => (TimeSpan?)queue.Deadline);
-            return !NeedsPause && Seen.Now >= new[] { end, pauseEnd, readersEnd, Seen.Failover?.DemotedAt }.Max() + WatchMargin;
+            var pollersEnd = Pollers.Where(queue => !queue.IsBack).Max(queue => (TimeSpan?)queue.Deadline);
+            return !NeedsPause && Seen.Now >= new[] { end, pauseEnd, readersEnd, pollersEnd, Seen.Failover?.DemotedAt }.Max() + WatchMargin;
         }
     }
 

@@ -8,7 +8,7 @@ internal enum Verdict
     Passed,
     Failed,
 
-    /// <summary>Nothing failed, but the scenario has not shown that the application survives it.</summary>
+    /// <summary>Nothing failed, but there is a doubt that the application survives the scenario.</summary>
     NotJudged,
 }
 
@@ -31,11 +31,15 @@ internal sealed record ScenarioResult(Scenario Scenario, Observation? Seen)
     /// <summary>Each limit that the application missed, with advice.</summary>
     public IReadOnlyList<string> Failures { get; init; } = [];
 
-    /// <summary>The evidence that is missing, with how to provide it.</summary>
-    public IReadOnlyList<string> Gaps { get; init; } = [];
+    /// <summary>Lines that explain the failures, such as a check's output. Only a remark can stand below another verdict.</summary>
+    public IReadOnlyList<string> FailureNotes { get => Failures is [] ? [] : field; init; } = [];
 
-    /// <summary>Lines that explain the result and do not change it.</summary>
-    public IReadOnlyList<string> Remarks { get; init; } = [];
+    /// <summary>All else that was observed.</summary>
+    public IReadOnlyList<Remark> Remarks { get; init; } = [];
+
+    public IReadOnlyList<Doubt> Doubts => [.. Remarks.OfType<Doubt>()];
+
+    public IReadOnlyList<Cost> Costs => [.. Remarks.OfType<Cost>()];
 
     /// <summary>The commands behind a worker's failure, for <c>--verbose</c> and the reports.</summary>
     public IReadOnlyList<string> Details { get; init; } = [];
@@ -49,13 +53,13 @@ internal sealed record ScenarioResult(Scenario Scenario, Observation? Seen)
     /// <summary>For how long the test's own process did not run; zero if that was too short to matter.</summary>
     public TimeSpan Stalled { get; init; }
 
-    /// <summary>Whether one of <see cref="Gaps"/> is a missed limit that a stall can account for.</summary>
+    /// <summary>Whether one of <see cref="Doubts"/> is a missed limit that a stall can account for.</summary>
     public bool IsUnjudgedForStall { get; init; }
 
     public Verdict Verdict => this switch
     {
         { Failures: [_, ..] } => Verdict.Failed,
-        { Gaps: [_, ..] } => Verdict.NotJudged,
+        { Doubts: [_, ..] } => Verdict.NotJudged,
         _ => Verdict.Passed,
     };
 

@@ -30,10 +30,10 @@ internal sealed class StallRules(Observation seen)
         return (asMeasured.Verdict, result.Verdict) switch
         {
             (Verdict.Failed, Verdict.Failed) =>
-                result with { Remarks = [.. result.Remarks, $"{Stalled}, which does not account for this failure. {figures}"] },
+                result with { FailureNotes = [$"{Stalled}, which does not account for this failure. {figures}"] },
             (Verdict.Failed, _) => LeaveUnjudged(measured.FindProblems()),
             (_, Verdict.Failed) => LeaveUnjudged(withoutStalls.FindProblems()),
-            (Verdict.NotJudged, Verdict.Passed) => LeaveUnjudged(asMeasured.Gaps),
+            (Verdict.NotJudged, Verdict.Passed) => LeaveUnjudged(asMeasured.Doubts.Select(doubt => doubt.Observed)),
             _ => result,
         };
 
@@ -41,7 +41,7 @@ internal sealed class StallRules(Observation seen)
         {
             Failures = [],
             Details = [],
-            Gaps = [$"{DescribeDoubt(problems)}\n{figures}", .. result.Gaps],
+            Remarks = [DescribeDoubt(problems, $" {figures}"), .. result.Remarks],
             IsUnjudgedForStall = true,
         };
     }
@@ -53,15 +53,15 @@ internal sealed class StallRules(Observation seen)
         string[] inRunTime = [.. withoutStalls.FindRelapses()];
         if (asMeasured is [] && inRunTime is [])
         {
-            return result with { Gaps = [.. result.Gaps, .. withoutStalls.FindMissingReaders()] };
+            return result with { Remarks = [.. result.Remarks, .. withoutStalls.FindMissingReaders()] };
         }
         if (asMeasured is [] || inRunTime is [])
         {
-            return result with { Gaps = [.. result.Gaps, DescribeDoubt([.. asMeasured, .. inRunTime])], IsUnjudgedForStall = true };
+            return result with { Remarks = [.. result.Remarks, DescribeDoubt([.. asMeasured, .. inRunTime])], IsUnjudgedForStall = true };
         }
         return result with { Failures = [.. result.Failures, .. inRunTime] };
     }
 
-    private string DescribeDoubt(IEnumerable<string> problems) => $"{string.Join(' ', problems)}\n"
-        + $"{Stalled}, which can account for that. Run it again when the machine is less busy.";
+    private Doubt DescribeDoubt(IEnumerable<string> problems, string figures = "") => new(
+        $"{string.Join(' ', problems)}\n{Stalled}, which can account for that.{figures}", "Run it again when the machine is less busy.");
 }

@@ -44,11 +44,11 @@ internal sealed class StatusRules(Observation seen, UrlBaseline url)
     }
 
     /// <summary>Counts the responses by status.</summary>
-    public string Describe()
+    public Cost Describe()
     {
         var during = requests.FindAll(request => request.StartedAt < seen.FaultEndedAt);
         var after = requests.FindAll(request => request.StartedAt >= seen.FaultEndedAt);
-        return $"{url.Url} during the fault: {Count(during)}" + (after is [] ? "" : $"; after it: {Count(after)}");
+        return new($"{url.Url} during the fault: {Count(during)}" + (after is [] ? "" : $"; after it: {Count(after)}"));
     }
 
     private static string Count(List<RequestSample> requests) => requests is [] ? "no request"

@@ -21,6 +21,7 @@ internal sealed partial class TestCommand : Command
     private readonly Option<KeyValuePair<string, string>[]> headers = new("--header", "-H") { CustomParser = ParseHeaders };
     private readonly Option<string> data = new("--data", "-d") { CustomParser = ParseBody };
     private readonly Option<string[]> workers = new("--worker");
+    private readonly Option<bool> noWorker = new("--no-worker") { Arity = ArgumentArity.Zero };
     private readonly Option<string[]> ignored = new("--ignore");
     private readonly Option<string> check = new("--check");
     private readonly Option<string> checkDuring = new("--check-during");
@@ -54,7 +55,8 @@ internal sealed partial class TestCommand : Command
         Array.ForEach<Option>(
         [
             urls, method, headers, data, mustServe, check, checkDuring, server, sentinel, tls, redis, cacert, port, listen, scenarios,
-            password, workers, ignored, masterName, outage, maxWait, backWithin, learn, startTimeout, name, junit, report, verbose, help,
+            password, workers, noWorker, ignored, masterName, outage, maxWait, backWithin, learn, startTimeout, name, junit, report,
+            verbose, help,
         ],
         Options.Add);
     }
@@ -78,7 +80,8 @@ internal sealed partial class TestCommand : Command
                                  token that is followed from the accepted request to its write and its job
           --worker COMMAND       a shell command that takes jobs; may be repeated. The test waits for its
                                  first fetch, and restarts it when it exits
-          --ignore COMMAND       a Redis command that need not come back, such as 'INCR rooms:*'; may be repeated
+          --no-worker            the application only produces, so nothing has to take its jobs
+          --ignore COMMAND       a Redis command that may be lost or stay away, such as 'INCR rooms:*'; may be repeated
           --must-serve           every request must keep its status during the fault
           --check-during COMMAND must exit with 0; the fault lasts until it ends
           --check COMMAND        must exit with 0 after each scenario
@@ -116,6 +119,7 @@ internal sealed partial class TestCommand : Command
         {{ListScenarios(scenario => scenario.FailsOver)}}
 
         Exit code 0: every scenario passed. 1: one failed. 2: one was not judged, or the test could not be run.
+        A scenario is not judged if the test has a doubt, such as missing writes or jobs that nobody takes.
         """;
 
     /// <param name="args">The words after <c>test</c>.</param>
@@ -207,6 +211,7 @@ internal sealed partial class TestCommand : Command
             (options.Scenarios.Any(RulesOutSentinel), $"With --sentinel, the test cannot run {GetNames(RulesOutSentinel)}. "
                 + $"Use {GetNames(scenario => scenario.FailsOver || scenario.KeepsMaster)}."),
             (options.Workers.Any(string.IsNullOrWhiteSpace), "--worker is empty. Use a shell command such as 'python3 worker.py'."),
+            (options is { ExpectsNoWorker: true, Workers: not [] }, "Use either --worker or --no-worker."),
             (options.Workers.Count > AppTestOptions.MaxWorkers,
                 $"Use --worker at most {AppTestOptions.MaxWorkers} times. One of them may start several processes."),
             (options is { Workers: not [], Command: [], Requests.Urls: not [] },
@@ -245,6 +250,7 @@ internal sealed partial class TestCommand : Command
             UsesSentinel = parsed.GetValue(sentinel),
             MasterName = parsed.GetValue(masterName) ?? defaults.MasterName,
             Workers = parsed.GetValue(workers) ?? [],
+            ExpectsNoWorker = parsed.GetValue(noWorker),
             Ignored = parsed.GetValue(ignored) ?? [],
             UsesTls = parsed.GetValue(tls),
             MaxWait = parsed.GetValue(maxWait) ?? defaults.MaxWait,

@@ -38,7 +38,7 @@ public sealed class AppTestCommandTests : IDisposable
         await process.WaitForExitAsync(TestContext.Current.CancellationToken);
 
         Assert.True(process.ExitCode == 2, lines.Text);
-        Assert.Matches("NOT JUDGED  dead-connections +longest wait unknown, back after .*\n +--max-wait was not checked", lines.Text);
+        Assert.Matches("NOT JUDGED  dead-connections +longest wait unknown, back after .*\n +Doubt: --max-wait was not checked", lines.Text);
         Assert.Matches(@"PASS +outage +longest wait \d", lines.Text);
         Assert.Contains("Interrupted.", lines.Text, StringComparison.Ordinal);
         var pid = (await File.ReadAllTextAsync(PidFile, TestContext.Current.CancellationToken)).Trim();
@@ -104,7 +104,8 @@ public sealed class AppTestCommandTests : IDisposable
         try
         {
             var answer = await test.RunAsync(
-                "--port", $"{port}", "--listen", "127.0.0.2", "--url", $"{test.Url}/{{id}}", "--scenario", "node-failure,cold-start");
+                "--port", $"{port}", "--listen", "127.0.0.2", "--url", $"{test.Url}/{{id}}", "--scenario", "node-failure,cold-start",
+                "--no-worker");
 
             Assert.True(answer.ExitCode == 2, answer.Output + answer.Error);
             Assert.Matches(
@@ -127,13 +128,13 @@ public sealed class AppTestCommandTests : IDisposable
 
         var answer = await test.RunAsync(
             "--url", test.Url, "--scenario", "out-of-memory,data-loss,slow", "--check-during", during, "--check", after,
-            "--", CondaTools.Find("python3"), Verdicts, "store");
+            "--no-worker", "--", CondaTools.Find("python3"), Verdicts, "store");
 
         Assert.True(answer.ExitCode == 1, answer.Output + answer.Error);
         Assert.Matches(
             @"PASS  out-of-memory .*
 .* × 503.*
- +No worker took what the requests queued with RPUSH jobs.*
+ +No worker took what the application queued with RPUSH jobs.*--no-worker.*
 PASS  data-loss .*
 .*
 .*

@@ -17,7 +17,7 @@ public sealed class StallTests(SideBySide runs)
         var run = await runs["stalls-always"];
 
         Assert.True(run.Answer.ExitCode == 2, run.Text);
-        Assert.Matches(@"NOT JUDGED  outage .*\n +A request took longer than 2.0 s.*\n +The test itself stalled for \d", run.Text);
+        Assert.Matches(@"NOT JUDGED  outage .*\n +Doubt: A request took longer than 2.0 s.*\n +The test itself stalled for \d", run.Text);
         Assert.True(run.StalledSeconds >= 2.9, run.Text);
     }
 
@@ -52,7 +52,7 @@ public sealed class StallTests(SideBySide runs)
         {
             "untimed-loop" => ["--scenario", "outage", "--", python, untimed, "loop"],
             "untimed-page" => ["--url", test.Url, "--scenario", "outage", "--", python, untimed, "page"],
-            _ => ["-X", "POST", "--url", test.Url, "--scenario", "outage", "--", python, service],
+            _ => ["-X", "POST", "--url", test.Url, "--scenario", "outage", "--no-worker", "--", python, service],
         };
         if (row is "stalls-once" && Interlocked.Exchange(ref hasStalled, true))
         {

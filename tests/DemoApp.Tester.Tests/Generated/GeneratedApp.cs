@@ -4,6 +4,9 @@ internal enum Shape
 {
     Queue,
 
+    /// <summary>A page that queues jobs for another service, and is tested with <c>--no-worker</c>.</summary>
+    Producer,
+
     /// <summary>A page without a worker, which is served from its origin while Redis is down.</summary>
     Cache,
 
@@ -20,6 +23,14 @@ internal enum Fetch
     SharedScript,
     Stream,
     Subscription,
+}
+
+/// <summary>How the workers of one queue connect.</summary>
+internal enum Connections
+{
+    OnePerWorker,
+    Shared,
+    OnePerRead,
 }
 
 internal enum Defect
@@ -80,8 +91,13 @@ internal sealed record GeneratedApp(int Seed, string Scenario, Fetch Fetch, bool
     /// <summary>Whether a timer writes a key twice a second, whatever becomes of the worker.</summary>
     public bool HasHeartbeat { get; init; }
 
-    /// <summary>How many sound workers read the same queue beside the one that may have the defect. They share its port.</summary>
+    /// <summary>How many workers read the same queue beside the one that may have the defect. They share its port.</summary>
     public int Peers { get; init; }
+
+    /// <summary>How many of <see cref="Peers"/> have the defect too.</summary>
+    public int DefectivePeers { get; init; }
+
+    public Connections Connections { get; init; }
 
     public bool IsSound => Defect == Defect.None || (IsDeclared && Defect == Defect.Exits);
 
@@ -98,7 +114,11 @@ internal sealed record GeneratedApp(int Seed, string Scenario, Fetch Fetch, bool
             PageTime = random.Next(2) * pageTime,
         };
         var declared = app with { IsDeclared = true, Resends = app.Resends && app.Defect != Defect.Exits };
-        return (seed % 12) switch
+
+        // Without {id}, only the totals show a loss. They need a plain write, and a fault that hits several requests.
+        var isCounted = app is { Fetch: Fetch.Blocking or Fetch.Polling or Fetch.Stream, Scenario: not "dead-connections" };
+        var queuesJobs = app.Fetch != Fetch.Subscription;
+        return (seed % 15) switch
         {
             0 => page with { Shape = Shape.Cache },
             1 => page with { Shape = Shape.ReplicaReads, Scenario = "switchover", HasHeartbeat = false },
@@ -106,6 +126,9 @@ internal sealed record GeneratedApp(int Seed, string Scenario, Fetch Fetch, bool
             3 or 4 => declared,
             5 => declared with { StartDelay = random.Next(10, 31) },
             6 => declared with { Defect = Defect.NeverStarts },
+            7 when queuesJobs => app with { HasUrl = true, Defect = Defect.NeverStarts },
+            8 when isCounted => app with { HasUrl = true, HasId = false, Defect = Defect.Drops },
+            9 when isCounted => app with { Shape = Shape.Producer, HasUrl = true, Defect = app.IsSound ? Defect.None : Defect.Drops },
             _ => app,
         };
     }
@@ -152,6 +175,7 @@ internal sealed record GeneratedApp(int Seed, string Scenario, Fetch Fetch, bool
     {
         Scenarios = [Tester.Scenario.All.Single(known => known.Name == Scenario)],
         Workers = IsDeclared ? ["worker"] : [],
+        ExpectsNoWorker = Shape == Shape.Producer,
         MaxWait = TimeSpan.FromSeconds(2 + PageTime),
         Requests = new(HasUrl ? [$"http://127.0.0.1:{port}/{(HasId ? "{id}" : "job")}"] : []),
     };

@@ -54,8 +54,8 @@ public sealed class GeneratedAppTests
 
     internal static bool IsWrong(GeneratedApp app, Verdict verdict) => verdict == (app.IsSound ? Verdict.Failed : Verdict.Passed);
 
-    internal static string Describe(GeneratedApp app, ScenarioResult result) =>
-        string.Join("\n  ", [$"{app}", $"{result.Verdict}: {result.Summary}", .. result.Failures, .. result.Details, .. result.Gaps]);
+    internal static string Describe(GeneratedApp app, ScenarioResult result) => string.Join(
+        "\n  ", [$"{app}", $"{result.Verdict}: {result.Summary}", .. result.Failures, .. result.Details, .. result.Doubts]);
 
     private static async Task<List<ScenarioResult>> RunAsync(GeneratedApp app)
     {

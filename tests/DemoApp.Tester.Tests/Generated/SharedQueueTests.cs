@@ -1,3 +1,5 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
 using DemoApp.Tester.Verdicts;
 using Xunit;
 
@@ -35,7 +37,7 @@ public sealed class SharedQueueTests
         var result = SimulatedTest.Run(Idle with { Fetch = fetch, HasUrl = hasUrl, Defect = Defect.Exits });
 
         Assert.Equal(Verdict.NotJudged, result.Verdict);
-        Assert.Matches($"^{before} before the fault, and only 2 after it.\nThe test cannot tell", Assert.Single(result.Gaps));
+        Assert.Matches($"^{before} before the fault, and only 2 after it.\nThe test cannot tell", Assert.Single(result.Doubts).Observed);
         Assert.Contains("partly back", result.Summary, StringComparison.Ordinal);
     }
 
@@ -59,7 +61,49 @@ public sealed class SharedQueueTests
         var result = SimulatedTest.Run(Idle with { Fetch = fetch });
 
         Assert.Equal(Verdict.Passed, result.Verdict);
-        Assert.Equal(saysSo, result.Remarks.Any(remark => remark.StartsWith("The test can count only", StringComparison.Ordinal)));
+        Assert.Equal(saysSo, result.Costs.Any(cost => cost.Text.StartsWith("The test can count only", StringComparison.Ordinal)));
+    }
+
+    [Theory]
+    [InlineData(Connections.Shared, false)]
+    [InlineData(Connections.Shared, true)]
+    [InlineData(Connections.OnePerRead, false)]
+    [InlineData(Connections.OnePerRead, true)]
+    internal void Pollers_OfWhichTwoInThreeEnd_AreNotJudged_AlsoIfTheyCannotBeCounted(Connections connections, bool hasUrl)
+    {
+        var sound = Idle with { Fetch = Fetch.Polling, Wait = 0.5, Connections = connections, HasUrl = hasUrl, DefectivePeers = 1 };
+
+        var result = SimulatedTest.Run(sound with { Defect = Defect.Exits });
+
+        Assert.Equal((Verdict.NotJudged, Verdict.Passed), (result.Verdict, SimulatedTest.Run(sound).Verdict));
+        var doubt = Assert.Single(result.Doubts);
+        var counts = Regex.Match(doubt.Observed, @"^LPOP jobs found its queue empty at least (\d+) times .* and only (\d+) times").Groups;
+        var before = int.Parse(counts[1].Value, CultureInfo.InvariantCulture);
+        var after = int.Parse(counts[2].Value, CultureInfo.InvariantCulture);
+        Assert.InRange(3 * after, before - 4, before + 4);
+        Assert.Contains("partly back", result.Summary, StringComparison.Ordinal);
+    }
+
+    /// <summary>Two of three pollers end or hang. The defective ones have shown their rate: they poll often, and have no backlog.</summary>
+    [Fact]
+    public void SimulatedPollers_ThatCannotBeCounted_PassOnlyIfTheyAreSound()
+    {
+        var sound = Enumerable.Range(0, Seeds.Count(few: 150, many: 1000, "APPLICATIONS")).Select(GeneratedApp.CreateQueue)
+            .Where(app => app.Fetch is Fetch.Polling or Fetch.SharedScript)
+            .Select(app => app with
+            {
+                Defect = Defect.None,
+                Peers = 2,
+                DefectivePeers = 1,
+                Connections = app.Seed % 2 == 0 ? Connections.Shared : Connections.OnePerRead,
+            })
+            .ToList();
+
+        // A poller that connects for each read may miss any fault but the outage.
+        var defective = sound.Where(app => app.Wait <= 1.9 && (app.Connections == Connections.Shared || app.Scenario is "outage"))
+            .Select(app => app with { Defect = app.Resends ? Defect.Hangs : Defect.Exits, Backlog = 0, StartDelay = 0 });
+
+        AssertVerdictsAreTrue([.. sound, .. defective]);
     }
 
     [Fact]
@@ -68,6 +112,11 @@ public sealed class SharedQueueTests
         var apps = Enumerable.Range(0, Seeds.Count(few: 150, many: 1000, "APPLICATIONS")).Select(GeneratedApp.CreateQueue)
             .Where(app => app.Fetch != Fetch.Subscription).Select(app => app with { Peers = 1 + (app.Seed % 3) });
 
+        AssertVerdictsAreTrue(apps);
+    }
+
+    private static void AssertVerdictsAreTrue(IEnumerable<GeneratedApp> apps)
+    {
         var runs = apps.Select(app => (App: app, Result: SimulatedTest.Run(app) with { Seen = null })).ToList();
 
         foreach (var ((isSound, verdict), total) in runs.CountBy(run => (run.App.IsSound, run.Result.Verdict)).OrderBy(kind => kind.Key))

@@ -13,6 +13,7 @@ namespace DemoApp.Tester.Tests.Generated;
 internal sealed class SimulatedApp : TimeProvider
 {
     private const long NoToken = 0;
+    private const int SharedConnection = -1;
     private static readonly TimeSpan Step = TimeSpan.FromMilliseconds(20), CallTimeout = TimeSpan.FromSeconds(1);
 
     private readonly GeneratedApp app;
@@ -30,7 +31,8 @@ internal sealed class SimulatedApp : TimeProvider
         Start(app.Shape == Shape.Queue ? Work(new() { IsWorker = true }, app.Defect) : []);
         for (var peer = 0; peer < app.Peers; peer++)
         {
-            Start(Work(new() { IsWorker = true }, Defect.None).Prepend(Seconds(random.NextDouble())));
+            var defect = peer < app.DefectivePeers ? app.Defect : Defect.None;
+            Start(Work(new() { IsWorker = true }, defect).Prepend(Seconds(random.NextDouble())));
         }
         Start(app.HasHeartbeat ? Beat() : []);
         Start(urls is [var url] ? SendRequests(url) : []);
@@ -97,7 +99,7 @@ internal sealed class SimulatedApp : TimeProvider
             if (!ArePaused)
             {
                 requests.Add(new(url, requests.Count + 1, Now));
-                Start(app.Shape == Shape.Queue ? Serve(requests.Count - 1) : ServePage(requests.Count - 1));
+                Start(app.Shape is Shape.Queue or Shape.Producer ? Serve(requests.Count - 1) : ServePage(requests.Count - 1));
             }
         }
     }
@@ -292,9 +294,10 @@ internal sealed class SimulatedApp : TimeProvider
     {
         yield return Jitter();
         command = command with { Activity = command.Activity with { Worker = link.IsWorker ? WorkerNumber : 0 } };
-        if (link.OpenedAt is null)
+        var connections = link.IsWorker ? app.Connections : Connections.OnePerWorker;
+        if (link.OpenedAt is null || connections == Connections.OnePerRead)
         {
-            (link.OpenedAt, link.Id) = (Now, Log.NextConnection());
+            (link.OpenedAt, link.Id) = (Now, connections == Connections.Shared ? SharedConnection : Log.NextConnection());
         }
         var (openedAt, sentAt, mode) = (link.OpenedAt, Now, Mode);
         var timeoutAt = sentAt + CallTimeout + (command.BlocksFor ?? TimeSpan.Zero);

@@ -26,7 +26,7 @@ internal static class SimulatedTest
         }
         catch (AppTestException e)
         {
-            return new(options.Scenarios[0], null) { Gaps = [e.Message] };
+            return new(options.Scenarios[0], null) { Remarks = [new Doubt("The test could not be run.", e.Message)] };
         }
         var watch = new Watch(options, app.Now, "Redis");
         while (watch.FindProblem(app.Log.Read(default), app.Requests, app.Now) is { } problem)

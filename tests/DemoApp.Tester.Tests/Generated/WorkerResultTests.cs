@@ -38,22 +38,63 @@ public sealed class WorkerResultTests
         var result = SimulatedTest.Run(Sound with { Fetch = Fetch.Blocking, Wait = 1, JobTime = 0.9 });
 
         Assert.Equal(Verdict.Passed, result.Verdict);
-        Assert.Matches(@"^(\d+) of the \1 jobs that were accepted in this scenario were still waiting", result.Remarks[^1]);
+        Assert.Matches(@"^(\d+) of the \1 jobs that were accepted in this scenario were still waiting", result.Costs[^1].Text);
     }
 
     [Theory]
     [InlineData(Fetch.Blocking, "RPUSH jobs")]
     [InlineData(Fetch.SharedScript, "script jobs")]
     [InlineData(Fetch.Stream, "XADD jobs")]
-    internal void Worker_ThatIsUndeclaredAndNeverStarts_IsARemark(Fetch fetch, string push)
+    internal void Worker_ThatIsUndeclaredAndNeverStarts_IsNotJudged(Fetch fetch, string push)
     {
         var app = Sound with { Fetch = fetch, Wait = 1 };
 
         var missing = SimulatedTest.Run(app with { Defect = Defect.NeverStarts });
 
-        Assert.Equal(Verdict.Passed, missing.Verdict);
-        Assert.Matches($"^No worker took what the requests queued with {push}.*--worker", missing.Remarks[^1]);
-        Assert.DoesNotMatch("No worker", string.Concat(SimulatedTest.Run(app).Remarks));
+        Assert.Equal((Verdict.NotJudged, Verdict.Passed), (missing.Verdict, SimulatedTest.Run(app).Verdict));
+        Assert.Matches($"^Doubt: No worker took .* with {push}.\n.*--worker .*--no-worker", Assert.Single(missing.Doubts).Text);
+    }
+
+    [Theory]
+    [InlineData(Shape.Producer, Defect.None, true, Verdict.Passed)]
+    [InlineData(Shape.Producer, Defect.None, false, Verdict.Passed)]
+    [InlineData(Shape.Producer, Defect.Drops, true, Verdict.Failed)]
+    [InlineData(Shape.Producer, Defect.Drops, false, Verdict.NotJudged)]
+    [InlineData(Shape.Queue, Defect.Hangs, true, Verdict.Failed)]
+    internal void NoWorker_ExcusesOnlyTheUntakenJobs(Shape shape, Defect defect, bool hasId, Verdict verdict)
+    {
+        var seen = SimulatedTest.Run(Sound with { Shape = shape, Defect = defect, HasId = hasId }).Seen!;
+
+        Assert.Equal(verdict, new Judge(new(seen with { Options = seen.Options with { ExpectsNoWorker = true } })).Decide().Verdict);
+    }
+
+    [Theory]
+    [InlineData("GET", Verdict.Passed)]
+    [InlineData("POST", Verdict.NotJudged)]
+    internal void Request_WithoutAnIdThatReadsAndSkipsItsWrite_IsACacheOnlyIfItIsAGet(string method, Verdict verdict)
+    {
+        var seen = SimulatedTest.Run(Sound with { Shape = Shape.Cache, HasId = false }).Seen!;
+        var options = seen.Options with { Requests = seen.Options.Requests with { Method = new(method) } };
+
+        Assert.Equal(verdict, new Judge(new(seen with { Options = options })).Decide().Verdict);
+    }
+
+    [Fact]
+    public void Writes_ThatAreMissing_AreADoubt_AlsoBesideACheckDuringTheFault()
+    {
+        var seen = SimulatedTest.Run(Sound with { HasId = false, Defect = Defect.Drops }).Seen!;
+
+        var result = new Judge(new(seen with { Options = seen.Options with { CheckDuring = "true" } })).Decide();
+
+        Assert.StartsWith("Writes are missing", Assert.Single(result.Doubts).Observed, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Writes_ThatAreStillMissing_AreAwaitedUntilTheLimit()
+    {
+        var seen = SimulatedTest.Run(Sound with { HasId = false, Defect = Defect.Drops }).Seen!;
+
+        Assert.InRange(seen.Now - seen.ReturnedAt, seen.BackWithin, 2 * seen.BackWithin);
     }
 
     [Theory]
@@ -77,12 +118,12 @@ public sealed class WorkerResultTests
     }
 
     [Fact]
-    public void Messages_ThatReachedNoSubscriber_AreARemark()
+    public void Messages_ThatReachedNoSubscriber_AreACost()
     {
         var result = SimulatedTest.Run(Sound with { Fetch = Fetch.Subscription });
 
         Assert.Equal(Verdict.Passed, result.Verdict);
-        Assert.Matches(@"^[3-5] of \d+ published messages reached no subscriber", result.Remarks[^1]);
+        Assert.Matches(@"^[3-5] of \d+ published messages reached no subscriber", result.Costs[^1].Text);
     }
 
     [Theory]
@@ -93,7 +134,7 @@ public sealed class WorkerResultTests
         var result = SimulatedTest.Run(Sound with { Wait = wait, StartDelay = startDelay });
 
         Assert.Equal(Verdict.NotJudged, result.Verdict);
-        Assert.Matches("^LPOP jobs may be a worker.*--learn", Assert.Single(result.Gaps));
+        Assert.Matches("^Doubt: LPOP jobs may be a worker.*\n.*--learn", Assert.Single(result.Doubts).Text);
     }
 
     [Fact]

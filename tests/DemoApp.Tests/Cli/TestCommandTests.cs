@@ -12,7 +12,7 @@ public sealed class TestCommandTests
         Assert.Equal(["node", "app.js", "--help", "--url", "--", "A=b"], test.Command);
         Assert.Equal(["outage", "node-failure", "dead-connections"], test.Scenarios.Select(scenario => scenario.Name));
         Assert.Equal((0, 2, 5), (test.Requests.Urls.Count, test.MaxWait.TotalSeconds, test.BackWithin.TotalSeconds));
-        Assert.False(test.IsMaxWaitGiven);
+        Assert.Equal((false, false), (test.IsMaxWaitGiven, test.ExpectsNoWorker));
     }
 
     [Fact]
@@ -20,12 +20,12 @@ public sealed class TestCommandTests
     {
         var test = (await CommandRun.RunAsync(
             "test", "--url=http://localhost:5000/cart?id=1", "--max-wait", "500ms", "--back-within", "1m", "--scenario", "slow,outage",
-            "--scenario", "failover", "--", "app")).Test!;
+            "--scenario", "failover", "--no-worker", "--", "app")).Test!;
 
         Assert.Equal(["slow", "outage", "failover"], test.Scenarios.Select(scenario => scenario.Name));
         Assert.Equal(
             ("http://localhost:5000/cart?id=1", 0.5, 60), (test.Requests.Urls[0], test.MaxWait.TotalSeconds, test.BackWithin.TotalSeconds));
-        Assert.True(test.IsMaxWaitGiven);
+        Assert.Equal((true, true), (test.IsMaxWaitGiven, test.ExpectsNoWorker));
     }
 
     [Fact]
@@ -114,6 +114,7 @@ public sealed class TestCommandTests
     [InlineData("--master-name orders -- app", "--master-name needs --sentinel.")]
     [InlineData("--sentinel --master-name a,b -- app", "--master-name is 'a,b'. Use letters")]
     [InlineData("--worker work --url http://a", "With --worker, the test also starts the program that serves --url.")]
+    [InlineData("--worker work --no-worker", "Use either --worker or --no-worker.")]
     [InlineData("--must-serve -- app", "--must-serve needs a --url.")]
     [InlineData("--redis redis://db --scenario data-loss -- app", "data-loss never runs with --redis")]
     [InlineData("--listen 6379 -- app", "--listen is '6379'. Use an IPv4 address")]
