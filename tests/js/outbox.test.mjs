@@ -168,19 +168,23 @@ test("a tap that waits is shown after a moment, and many take one sentence", () 
   assert.equal(world.message().text, "Waiting: tap0 and 19 more. Keep this page open.");
 });
 
-test("a refused order stays through a reload and a quick tap, and goes with a later one", async () => {
+test("RefusedOrder_FollowedByAQuickTap_StandsBesideItsConfirmation_UntilItWasRead", async () => {
   const world = createWorld(), add = async () => { world.tapAdd(0); await world.answer(0, SERVED); };
   await add();
   world.tapOrder(0, true);
-  world.reload(0);
   world.wait(1000);
   await add();
-  world.wait(60_000);
-  assert.deepEqual(world.message(), { text: HELD_BACK.text, isTrouble: true });
-  await add();
-  assert.deepEqual(world.message(), { text: "tap3 added.", isTrouble: false });
-  world.wait(11_000);
+  assert.deepEqual(world.message(), { text: `${HELD_BACK.text} tap2 added.`, isTrouble: true });
+  world.wait(4100);
+  assert.deepEqual(world.message(), { text: "tap2 added.", isTrouble: false });
+  world.wait(6000);
   assert.equal(world.message().text, "");
+});
+
+test("RefusedOrder_AfterAReload_StaysOnlyIfItWasTooNewToBeRead", () => {
+  const taps = [{ fields: { action: "order" }, at: 0, endedAt: 100, outcome: HELD_BACK }];
+  const texts = [0, 5000, 5200].map((openedAt) => summarize(taps, 60_000, [], openedAt).text);
+  assert.deepEqual(texts, [HELD_BACK.text, HELD_BACK.text, ""]);
 });
 
 test("a press that came too soon is no longer mentioned once it has been repeated", () => {
@@ -234,4 +238,39 @@ test("Order_BehindTheAttendeesOwnChanges_IncludesThem_ButNoOtherChange", async (
   assert.equal(await versionSent([{ from: "v1", to: "v2" }, { from: "v2", to: "v3" }]), "v3");
   assert.equal(await versionSent([{ from: "changed elsewhere", to: "v2" }]), "v1");
   assert.equal(await versionSent([{ from: "v1", to: "v2" }], { mayHaveArrived: true }), "v1");
+});
+
+/** Each tap is made before any is answered, on a page that shows three mugs. The shop follows TypedQuantities.cs. */
+async function sendTyped(taps, isRejected = () => false) {
+  const storage = createStorage(), tabs = [createOutbox(storage, () => 0), createOutbox(storage, () => 0)], outcomes = [];
+  for (const [request, [action, typed, tab = 0]] of taps.entries()) {
+    tabs[tab].add({ fields: { action, request, shown: "mug:3,bell:1", "quantity-mug": typed, "quantity-bell": "1" }, label: action });
+  }
+  let mugs = 3;
+  function receive({ action, request, shown, "quantity-mug": typed }) {
+    if (isRejected(request)) return { outcome: "rejected", done: false };
+    if (shown === `mug:${Number(typed)},bell:1`) return { outcome: action === "order" ? "ordered" : "unchanged", done: true };
+    mugs = Number(typed);
+    return action === "order" ? { outcome: "quantityTyped", done: false } : { outcome: "set", done: true };
+  }
+  await tabs[0].flush(async ({ fields }) => {
+    outcomes.push(receive(fields));
+    return outcomes.at(-1);
+  });
+  return `${outcomes.map(({ outcome }) => outcome).join(" ")}: ${mugs}`;
+}
+
+test("TypedQuantity_BehindAWaitingUpdate_IsComparedWithThatUpdate", async () => {
+  assert.equal(await sendTyped([["update", "5.0"], ["order", "5.0"]]), "set ordered: 5");
+  assert.equal(await sendTyped([["update", "5"], ["update", "3"], ["order", "3"]]), "set set ordered: 3");
+  assert.equal(await sendTyped([["order", "5"], ["update", "3"]]), "quantityTyped set: 3");
+  assert.equal(await sendTyped([["update", "5"], ["order", "6"]]), "set quantityTyped: 6");
+});
+
+test("TypedQuantity_BehindARejectedUpdate_IsNotOrderedUnseen", async () => {
+  assert.equal(await sendTyped([["update", "5"], ["order", "5"]], (request) => request === 0), "rejected quantityTyped: 5");
+});
+
+test("UntouchedQuantity_OfAnotherTab_DoesNotUndoAWaitingUpdate", async () => {
+  assert.equal(await sendTyped([["update", "5"], ["update", "3", 1]]), "set unchanged: 5");
 });

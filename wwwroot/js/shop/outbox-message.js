@@ -7,18 +7,19 @@ import { MAX_AGE_MINUTES } from "./outbox.js";
 /** A healthy shop answers within this time, and "Waiting" would only flicker. */
 export const GRACE_MS = 300;
 const CHANGE_MS = 10_000, ORDER_MS = 60_000;
-/** Only a repetition replaces bad news that is younger than this, because the attendee has not read it yet. */
+/** Only a repetition replaces bad news that is younger than this, because the attendee may not have read it yet. */
 const READING_MS = 5000;
 
 /**
  * @param {Tap[]} all in the order in which they were made
  * @param {number} now
  * @param {string[]} notPlaced The confirmed orders that are now cancelled or missing. The page has a notice of those.
+ * @param {number} openedAt When this page was loaded.
  * @returns {{ text: string, isTrouble: boolean }}
  */
-export function summarize(all, now, notPlaced = []) {
+export function summarize(all, now, notPlaced = [], openedAt = -Infinity) {
   const taps = all.filter((tap) => tap.outcome || now - tap.at >= GRACE_MS);
-  const current = taps.filter((tap) => tap.outcome && !isOutdated(tap, taps, now)
+  const current = taps.filter((tap) => tap.outcome && !isOutdated(tap, taps, now, openedAt)
     && !notPlaced.some((order) => order === tap.outcome?.order));
   const dropped = current.filter((tap) => tap.outcome?.outcome === "dropped");
   const answered = current.filter((tap) => !dropped.includes(tap));
@@ -35,17 +36,27 @@ export function summarize(all, now, notPlaced = []) {
   ].filter(Boolean);
   const waiting = taps.filter((tap) => !tap.outcome);
   if (waiting.length > 0) news.push(describeWaiting(waiting, news.length === 0));
-  // The cart shows the changes too, so they give way to anything else.
+  else if (news.length > 0) news.push(...describeLatestChange(changes, current));
   return { text: news.length > 0 ? [...new Set(news)].join(" ") : describeChanges(changes), isTrouble };
 }
 
-/** @param {Tap} tap @param {Tap[]} taps @param {number} now */
-function isOutdated(tap, taps, now) {
+/** @param {Tap} tap @param {Tap[]} taps @param {number} now @param {number} openedAt */
+function isOutdated(tap, taps, now, openedAt) {
   const { endedAt } = tap, { done } = /** @type {Outcome} */ (tap.outcome);
   if (endedAt === undefined) return false;
   if (done && now - endedAt > (isOrder(tap) ? ORDER_MS : CHANGE_MS)) return true;
   const later = taps.filter((other) => other.at > tap.at && other.at >= endedAt);
-  return later.some((other) => done || other.at - endedAt > READING_MS || isSameWish(other, tap));
+  if (done) return later.length > 0;
+
+  // The attendee has moved on with another tap, or with a reload.
+  const movedOnAt = later.length > 0 ? now : openedAt;
+  return movedOnAt - endedAt > READING_MS || later.some((other) => isSameWish(other, tap));
+}
+
+/** Beside other news, only a change that came after all of it is confirmed. @param {Tap[]} changes @param {Tap[]} current */
+function describeLatestChange(changes, current) {
+  const latest = last(changes);
+  return latest?.outcome && latest === last(current) ? [latest.outcome.text] : [];
 }
 
 /** @param {Tap[]} taps */

@@ -9,6 +9,7 @@ export const outbox = openOutbox();
 
 /** A form that the browser submitted before this script ran has only the message in the page. That stays for this long. */
 const READING_MS = 10_000;
+const openedAt = Date.now();
 let showsServersMessage = true;
 
 /** The message depends on the time, and on what other tabs do. */
@@ -19,7 +20,8 @@ export function followOutbox() {
 
 export function showOutbox() {
   if (!outbox) return;
-  const message = summarize(outbox.taps(), Date.now(), document.getElementById("served")?.dataset.notPlaced?.split(" "));
+  const notPlaced = document.getElementById("served")?.dataset.notPlaced?.split(" ");
+  const message = summarize(outbox.taps(), Date.now(), notPlaced, openedAt);
   showsServersMessage &&= message.text === "" && performance.now() < READING_MS;
   if (!showsServersMessage) showMessage(message);
 }

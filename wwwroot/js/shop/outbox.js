@@ -18,6 +18,7 @@ import { headOf, senderOf } from "./responses.js";
  * @property {boolean} mayHaveArrived Whether it was ever sent. Even a 500 or a 504 does not prove that Redis missed the write.
  * @property {Outcome} [outcome] A tap that the page holds back has it from the start.
  * @property {number} [endedAt] When it left the queue.
+ * @property {number} [page] Tells the open page on which it was made from other tabs, and from that page after a reload.
  */
 
 export const MAX_AGE_MINUTES = 10;
@@ -26,12 +27,14 @@ const MAX_AGE_MS = MAX_AGE_MINUTES * 60_000;
 const FORGOTTEN_MS = 12 * 3_600_000;
 const PREFIX = "outbox:";
 const RETRY_MS = 1000;
+const QUANTITY_FIELD = "quantity-";
 
 /**
  * @param {Storage} storage All tabs share it. It has a key for each tap, so no tab overwrites what another has added.
  * @param {() => number} now
  */
 export function createOutbox(storage, now) {
+  const page = Math.random();
   /** @param {Tap} tap */
   const keyOf = (tap) => `${PREFIX}${tap.fields.request}:${tap.fields.action}:${tap.fields.product}`;
   /** @param {Tap} tap */
@@ -53,6 +56,7 @@ export function createOutbox(storage, now) {
     const waiting = read().find((other) => keyOf(other) === keyOf(tap) && other.endedAt === undefined);
     if (!waiting) return;
     if (outcome.versions) includeInOrders(outcome.versions);
+    if (outcome.done || outcome.outcome === "quantityTyped") includeInShown(waiting);
     save({ ...waiting, outcome, endedAt: now() });
   }
 
@@ -66,6 +70,20 @@ export function createOutbox(storage, now) {
     for (const order of orders) save({ ...order, fields: { ...order.fields, cart: to } });
   }
 
+  /**
+   * The shop sets the quantities that differ from the form's field `shown`. A page keeps what was typed, so its later taps must be compared
+   * with what this tap has set. Another page never had those quantities, and would undo them.
+   * @param {Tap} applied
+   */
+  function includeInShown(applied) {
+    const edits = findEdits(applied.fields);
+    const later = read().filter((tap) => tap.page === applied.page && tap.fields.shown !== undefined && !tap.mayHaveArrived);
+    for (const tap of later) {
+      const shown = Object.entries({ ...parseShown(tap.fields.shown), ...edits }).map((line) => line.join(":")).join(",");
+      save({ ...tap, fields: { ...tap.fields, shown } });
+    }
+  }
+
   function purge() {
     for (const tap of read()) {
       const hasExpired = tap.endedAt !== undefined && now() - tap.endedAt > MAX_AGE_MS;
@@ -77,7 +95,7 @@ export function createOutbox(storage, now) {
     /** @param {Pick<Tap, "fields" | "label"> & Partial<Tap>} tap */
     add(tap) {
       // The time also orders the taps, so it must grow even if the clock does not.
-      save({ at: Math.max(now(), ...read().map(({ at }) => at + 1)), mayHaveArrived: false, ...tap });
+      save({ at: Math.max(now(), ...read().map(({ at }) => at + 1)), mayHaveArrived: false, page, ...tap });
     },
 
     /**
@@ -103,6 +121,20 @@ export function createOutbox(storage, now) {
     taps: () => read().filter((tap) => now() - tap.at <= FORGOTTEN_MS)
       .map((tap) => (!tap.outcome && isOld(tap) ? { ...tap, outcome: DROPPED } : tap)),
   };
+}
+
+/** Reads quantities such as `mug:2,bell:1`. @param {string} shown @returns {Record<string, number>} */
+function parseShown(shown) {
+  const lines = shown.split(",").filter(Boolean).map((line) => line.split(":"));
+  return Object.fromEntries(lines.map(([product, quantity]) => [product, Number(quantity)]));
+}
+
+/** Returns the quantities that a form sets, as TypedQuantities.cs does. @param {Tap["fields"]} fields */
+function findEdits(fields) {
+  const edited = Object.entries(parseShown(fields.shown ?? ""))
+    .map(([product, shown]) => ({ product, shown, typed: Number(fields[QUANTITY_FIELD + product] ?? shown) }))
+    .filter(({ shown, typed }) => typed !== shown);
+  return Object.fromEntries(edited.map(({ product, typed }) => [product, typed]));
 }
 
 /**
