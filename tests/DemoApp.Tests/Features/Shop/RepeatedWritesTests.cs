@@ -150,7 +150,7 @@ public abstract partial class RepeatedWritesTests(Func<Task<IShopDatabase>> star
     }
 
     [Fact]
-    public async Task Cart_WhileAnAcknowledgedWriteIsMissing_IsNotCompacted_AndStopsGrowingAtItsLimit()
+    public async Task Cart_WhileAWriteOfAnUnsignedCookieIsMissing_IsNotCompacted_AndStopsGrowingAtItsLimit()
     {
         await using var redis = await startDatabase();
         using var testdb = await redis.ConnectAsync();

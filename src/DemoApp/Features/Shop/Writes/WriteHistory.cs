@@ -16,6 +16,17 @@ internal sealed class WriteHistory
     /// <summary>No change in <see cref="changes"/> is older than this.</summary>
     private long earliestTime = long.MaxValue;
 
+    /// <summary>The writes that only unverified cookies have listed. No page looks for them, but a compaction waits for them.</summary>
+    public Claim? Unverified { get; private set; }
+
+    public void AddUnverified(Claim claim)
+    {
+        lock (gate)
+        {
+            Unverified = Unverified?.Union(claim) ?? claim;
+        }
+    }
+
     public void AddView(long number)
     {
         lock (gate)

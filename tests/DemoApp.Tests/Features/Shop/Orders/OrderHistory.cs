@@ -10,7 +10,8 @@ namespace DemoApp.Tests.Features.Shop.Orders;
 /// One attendee with two tabs shops through cuts, breaks and failovers, by the shop's own rules. There are only two products, so carts
 /// look alike. The history knows a purchase by the taps that filled its cart, and never by the number that the shop gave it.
 /// </summary>
-internal sealed class OrderHistory(int seed, int clusterCount)
+/// <param name="forgetsWrites">Whether each failover leads to a new process, which no cookie tells of the earlier writes.</param>
+internal sealed class OrderHistory(int seed, int clusterCount, bool forgetsWrites)
 {
     private const string CartId = "cart";
     private const int Steps = 60;
@@ -33,6 +34,10 @@ internal sealed class OrderHistory(int seed, int clusterCount)
     private readonly Dictionary<long, CartEntry> written = [];
 
     private readonly HashSet<long> acknowledged = [];
+
+    /// <summary>The acknowledged changes that the shop still knows of.</summary>
+    private readonly HashSet<long> claimed = [];
+
     private readonly HashSet<string> faults = [];
     private ImmutableArray<Receipt> receipts = [];
     private bool hasLostData;
@@ -40,6 +45,9 @@ internal sealed class OrderHistory(int seed, int clusterCount)
 
     /// <summary>Which of the states Placed, Cancelled and Missing the last order has had.</summary>
     public HashSet<OrderState> States { get; } = [];
+
+    /// <summary>Whether an acknowledged change is gone at the end, although no cluster has lost its data.</summary>
+    public bool HasLostAChange { get; private set; }
 
     /// <summary>Returns the kinds of faults, each once.</summary>
     public IReadOnlyCollection<string> Play()
@@ -55,7 +63,7 @@ internal sealed class OrderHistory(int seed, int clusterCount)
                 case < 46: Order(cluster, random.Next(tabs.Length)); break;
                 case < 52: Load(cluster, random.Next(tabs.Length)); break;
                 // A failover, another shop and a hedged request all come down to another database.
-                case < 68: cluster = other; Load(cluster, 0); break;
+                case < 68: Leave(cluster); cluster = other; Load(cluster, 0); break;
                 case < 74 when sentForms.Count > 0: sentForms[random.Next(sentForms.Count)](other); break;
                 case < 86: Note($"{other} sends to {cluster}"); clusters.Deliver(other, cluster, random.Next(1, 6)); break;
                 case < 90: Note($"cut {cluster}-{other}"); clusters.Cut(cluster, other); break;
@@ -94,6 +102,7 @@ internal sealed class OrderHistory(int seed, int clusterCount)
         if (isAcknowledged)
         {
             acknowledged.Add(entry.Id);
+            claimed.Add(entry.Id);
         }
         Note($"{cluster} stores {field}{(isAcknowledged ? "" : ", and its reply is lost")}");
         return isAcknowledged;
@@ -169,11 +178,21 @@ internal sealed class OrderHistory(int seed, int clusterCount)
     private static bool IsCancelled(CartLog log, string number) =>
         log.CancelledOrders.Any(order => NumberOf(order) == number) && !log.PlacedOrders.Any(order => NumberOf(order) == number);
 
-    /// <summary>As <see cref="CartMaintenance"/> does, it waits until the database has every acknowledged change.</summary>
+    private void Leave(int cluster)
+    {
+        if (forgetsWrites)
+        {
+            Compact(cluster);
+            Note("the shop forgets the writes");
+            claimed.Clear();
+        }
+    }
+
+    /// <summary>As <see cref="CartMaintenance"/> does, it waits until the database has every change that the shop knows of.</summary>
     private void Compact(int cluster)
     {
         var log = Read(cluster);
-        if (acknowledged.All(log.Contains) && log.Compact(before: now - random.Next(3)) is { } compaction)
+        if (claimed.All(log.Contains) && log.Compact(before: now - random.Next(3)) is { } compaction)
         {
             Note($"{cluster} compacts to {compaction.Base.Name}");
             clusters.Set(cluster, compaction.Base);
@@ -188,19 +207,23 @@ internal sealed class OrderHistory(int seed, int clusterCount)
         var (log, own) = (Read(0), Load(0, 0));
         Check(Enumerable.Range(0, clusters.Count).All(cluster => Read(cluster).Version == log.Version), "the clusters disagree");
 
+        HasLostAChange = !hasLostData && !acknowledged.All(log.Contains);
+        Check(!HasLostAChange || forgetsWrites, "an acknowledged change is gone");
+
         var present = written.Values.Where(entry => log.Contains(entry.Id)).ToArray();
         foreach (var (number, _) in confirmed.Values)
         {
             var counts = present.Any(entry => IsOrder(entry) && NumberOf(entry) == number) && !IsCancelled(log, number);
             var isMissing = own.Missing.Any(order => order.Number == number);
             Check(counts || told.Contains(number) || isMissing, "a confirmed order is gone, and its owner was not told");
-            Check(!isMissing || hasLostData, "an order is missing although no data was lost");
+            Check(!isMissing || hasLostData || HasLostAChange, "an order is missing although no data was lost");
         }
-        if (!setsQuantities && !hasLostData)
+        // An item can be sold although a compaction then loses its Add, whether or not that was acknowledged.
+        var lacksAChange = forgetsWrites && present.Length < written.Count;
+        if (!setsQuantities && !hasLostData && !lacksAChange)
         {
             var added = present.Count(entry => entry.Kind == CartEntryKind.Add);
             Check(CountSold(log) + log.Cart.Quantity == added, "an item is sold twice, or is neither sold nor in the cart");
-            Check(acknowledged.All(log.Contains), "an acknowledged change is gone");
         }
     }
 

@@ -12,15 +12,15 @@ public sealed class SignedClaimsTests
     private static readonly (string, string?) LostAtOnce = ("Audience:LostAfter", "00:00:00.0000001");
 
     [Theory]
-    [InlineData("site-a:3", "site-a:20", "2 of your 22 writes")]
-    [InlineData("site-a:3(.*)\\.~.*", "site-a:20$1", "2 of your 22 writes")]
-    [InlineData("site-a:3", "site-a:3.site-b:9", "2 of your 14 writes")]
-    [InlineData("\\.~.*", "", "2 of your 5 writes")]
-    public async Task Cookie_EditedOrUnsigned_ServesItsOwner_AndNoReplicaCountsItsWritesAsChecked(
-        string pattern, string replacement, string sentence)
+    [InlineData("site-a:3", "site-a:20", 21)]
+    [InlineData("site-a:3(.*)\\.~.*", "site-a:20$1", 21)]
+    [InlineData("site-a:3", "site-a:3.site-b:9", 4)]
+    [InlineData("\\.~.*", "", 4)]
+    [InlineData("\\.2\\..*", ".site-a:3", 4)]
+    public async Task Cookie_EditedOrUnsigned_ClaimsNoWrite_AndKeepsItsCartAndItsLastNumber(string pattern, string replacement, int next)
     {
         await using var redis = await TestdbServer.StartAsync();
-        await using var first = await ShopHost.ServingAsync(redis.Port, LostAtOnce);
+        await using var first = await ShopHost.ServingAsync(redis.Port);
         await using var second = await ShopHost.ServingAsync(redis.Port, LostAtOnce);
         second.Cookies = first.Cookies;
         await first.GetAsync("/");
@@ -29,15 +29,16 @@ public sealed class SignedClaimsTests
             await first.PostAsync("/sites/site-a/cart", ("product", "mug"));
         }
         await DeleteMarksAsync(redis);
-
         Edit(first, pattern, replacement);
 
-        await first.GetAsync("/");
-        Assert.Contains(sentence, (await first.GetAsync("/")).Body, StringComparison.Ordinal);
-        await second.GetAsync("/");
-        await second.GetAsync("/");
-        Assert.Equal((new WriteCounts(5, 0, 0, 0), 0), (first.Audience.Writes, first.CheckedWrites));
-        Assert.Equal((new WriteCounts(2, 0, 0, 0), 0), (second.Audience.Writes, second.CheckedWrites));
+        var shop = await second.ShopAsync();
+
+        Assert.Equal(3, shop.GetProperty("cart").GetProperty("quantity").GetInt32());
+        Assert.Equal(1, shop.GetProperty("writes").GetProperty("acknowledged").GetInt64());
+        Assert.Equal(new WriteCounts(1, 0, 0, 0), second.Audience.Writes);
+        using var testdb = await redis.ConnectAsync();
+        var marks = Assert.Single(testdb.GetServers()[0].Keys(pattern: "shop:writes:*"));
+        Assert.Equal(next, (int)Assert.Single(await testdb.GetDatabase().SortedSetRangeByRankAsync(marks)));
     }
 
     [Fact]
@@ -70,19 +71,20 @@ public sealed class SignedClaimsTests
     }
 
     [Fact]
-    public async Task Cookie_WithoutASignature_IsSignedOnceAllItsWritesWereFound()
+    public async Task Cookie_WithoutASignature_IsReplacedByOneThatAnyReplicaChecks()
     {
         await using var redis = await TestdbServer.StartAsync();
-        await using var host = await ShopHost.ServingAsync(redis.Port);
-        await host.PostAsync("/sites/site-a/cart", ("product", "mug"));
-        Edit(host, "\\.~.*", "");
-        Assert.Contains("Both of your writes are here.", (await host.GetAsync("/")).Body, StringComparison.Ordinal);
-        Assert.Equal(0, host.CheckedWrites);
-
+        await using var first = await ShopHost.ServingAsync(redis.Port);
+        await using var second = await ShopHost.ServingAsync(redis.Port);
+        second.Cookies = first.Cookies;
+        await first.PostAsync("/sites/site-a/cart", ("product", "mug"));
+        Edit(first, "\\.~.*", "");
+        Assert.Contains("Your write is here.", (await first.GetAsync("/")).Body, StringComparison.Ordinal);
         await DeleteMarksAsync(redis);
-        await host.GetAsync("/");
 
-        Assert.Equal((3, 2), (host.CheckedWrites, host.Audience.Writes.NotHere));
+        await second.GetAsync("/");
+
+        Assert.Equal((2, 1), (second.CheckedWrites, second.Audience.Writes.NotHere));
     }
 
     [Fact]
