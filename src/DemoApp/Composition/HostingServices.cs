@@ -15,6 +15,7 @@ using DemoApp.Platform.Files;
 using DemoApp.Platform.OpenApi;
 using DemoApp.Platform.Targets;
 using DemoApp.Redis;
+using DemoApp.Redis.Connections;
 
 namespace DemoApp.Composition;
 
@@ -39,6 +40,7 @@ internal static class HostingServices
         services.AddHostedService<NoticeFollower>();
         services.AddSingleton<IDrillLab, DrillLab>();
         services.AddSingleton<FreeMemory>(s => s.GetRequiredService<ShopCleanup>().FreeMemoryAsync);
+        services.Configure<TestdbOptions>(options => options.FixedKeys = ShopKeys.Fixed);
         services.AddHostedService<RefreshFollower>();
         services.AddSingleton(Room);
         services.AddSingleton(Sessions);
@@ -60,7 +62,8 @@ internal static class HostingServices
             IsCauseHidden = () => hidden.IsOn,
             IsStarting = site => observed.Clusters.Any(cluster => cluster.Name == site && cluster.Diagnosis.IsStarting),
             IsCutOff = site => clusters.Find(site)?.Error is not null || sites.Find(site)?.Health.TunnelError is not null,
-            IsMisconfigured = site => sites.Find(site)?.Health is { Talks: true, Remedy: null },
+            IsMisconfigured = site =>
+                sites.Find(site) is { Health: { Talks: true, Remedy: null } } or { Config.Access.Keys: KeyOwnership.Foreign },
             FailPage = site => observed.Clusters.FirstOrDefault(cluster => cluster.Name == site)?.FailPage ?? FailPageStatus.Unknown,
         };
     }

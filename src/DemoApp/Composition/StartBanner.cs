@@ -63,6 +63,7 @@ internal sealed record StartBanner(string Address, Target Target)
         if (target.Kind == TargetKind.Redis)
         {
             await TryWritesAsync(app.Services, app.Lifetime.ApplicationStopping);
+            await StopIfKeysAreForeignAsync(app);
         }
         if (target.IsLab)
         {
@@ -85,6 +86,18 @@ internal sealed record StartBanner(string Address, Target Target)
         {
             var writes = await services.GetRequiredService<WriteCheck>().RunAsync(ct);
             site.RefusedAtStart = writes.Find(write => write.Refusal is { Status: TestdbStatus.Refused });
+        }
+    }
+
+    /// <summary>Waiting would not help, as it does for a server that is down: this is the wrong database.</summary>
+    private static async Task StopIfKeysAreForeignAsync(WebApplication app)
+    {
+        var site = app.Services.GetRequiredService<TestdbSites>().Home;
+        if (site.Config.Access.Keys == KeyOwnership.Foreign)
+        {
+            await Console.Error.WriteLineAsync($"The database at {site.Route.Endpoint} {site.Health.Detail}. {site.Health.Remedy}");
+            Environment.ExitCode = 1;
+            app.Lifetime.StopApplication();
         }
     }
 

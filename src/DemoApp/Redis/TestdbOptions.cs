@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using DemoApp.Platform.Settings;
+using DemoApp.Redis.Connections;
 
 namespace DemoApp.Redis;
 
@@ -74,6 +75,9 @@ internal sealed record TestdbOptions
 
     /// <summary>A probe on a new port-forward costs the API server a TLS handshake, and takes four round trips instead of two.</summary>
     internal bool UsesPortForward { get; set; }
+
+    /// <summary>The keys that the <see cref="KeyCheck"/> reads.</summary>
+    internal ImmutableArray<FixedKey> FixedKeys { get; set; } = [];
 
     /// <summary>None of these times may be zero, so zero means that it is not set.</summary>
     private static TimeSpan? IfSet(TimeSpan time) => time == TimeSpan.Zero ? null : time;

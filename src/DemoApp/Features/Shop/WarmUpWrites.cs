@@ -9,7 +9,7 @@ internal static class WarmUpWrites
     public static Task SendAsync(TestdbSite site, CancellationToken cancellationToken) => site.CallAsync(
         async (database, _) =>
         {
-            RedisKey key = $"shop:check:{site.Config.Name}";
+            RedisKey key = $"shop:check:{Guid.NewGuid():N}";
             await Task.WhenAll(
                 database.SortedSetAddAsync(key, "a", 1, SortedSetWhen.GreaterThan), database.KeyExpireAsync(key, ShopKeys.Life));
             return await database.KeyDeleteAsync(key);

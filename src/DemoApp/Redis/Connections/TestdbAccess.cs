@@ -24,6 +24,9 @@ internal sealed class TestdbAccess(string address, AccessFiles files, string? re
     /// <summary>The <c>run_id</c> of the server behind the address; null until it has been read.</summary>
     public string? ServerId { get; set; }
 
+    /// <summary>Nothing may be written to this database before this is <see cref="KeyOwnership.Ours"/>.</summary>
+    public KeyOwnership Keys { get; set; }
+
     /// <summary>Sends every PING on a new connection if the address is a port-forward; null otherwise.</summary>
     public SharedPing? SharedPing { get; set; }
 

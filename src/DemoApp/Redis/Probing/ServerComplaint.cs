@@ -79,6 +79,21 @@ internal static class ServerComplaint
     public static PingResult RuledOutNode(string rule) =>
         Of("MOVED")!.Value with { Detail = $"answers, but redirects to a node that {rule} rules out (MOVED)" };
 
+    public static PingResult ForeignKey(string key) =>
+        new(TestdbStatus.Refused, null, $"answers, but its key {key} has data that DemoApp has not written")
+        {
+            Talks = true,
+            Remedy = "DemoApp writes nothing to this database, because it would trim that key and let it expire. "
+                + "Give DemoApp another database, or delete the key if nobody needs it.",
+        };
+
+    public static PingResult UnreadableKeys(string error) =>
+        new(TestdbStatus.Refused, null, $"answers, but does not show what the shop's keys hold ({error})")
+        {
+            Talks = true,
+            Remedy = "DemoApp writes nothing before it has read them. Use a database that answers ZRANGE.",
+        };
+
     /// <summary>Recognizes an error reply by its prefix.</summary>
     /// <param name="message">The error reply, without its leading minus.</param>
     /// <returns>Null if the error is about the command, which means a bug in DemoApp.</returns>

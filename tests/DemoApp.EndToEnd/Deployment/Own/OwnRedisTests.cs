@@ -84,6 +84,24 @@ public sealed partial class OwnRedisTests
     }
 
     [Fact]
+    public async Task Start_OnARedisWithAForeignKey_EndsWithTheReasonOfTheCheck()
+    {
+        const string Reason = "answers, but its key shop:orders has data that DemoApp has not written. DemoApp writes nothing";
+        using var redis = new PlainRedis();
+        await redis.StartAsync();
+        await using var other = await StackExchange.Redis.ConnectionMultiplexer.ConnectAsync(redis.Address);
+        await other.GetDatabase().SortedSetAddAsync("shop:orders", "order-1", 1);
+        string[] flags = ["--redis", $"redis://{redis.Address}"];
+
+        await using var demo = DemoProgram.Launch("1", [.. flags, "--Report:Keep=none", .. GenerousLimits.Arguments]);
+
+        Assert.Equal(1, await demo.ExitAsync());
+        Assert.Contains(Reason, demo.Output, StringComparison.Ordinal);
+        Assert.Contains(Reason, Assert.Single((await OwnSetup.CheckAsync(flags)).Checks).Remedy, StringComparison.Ordinal);
+        Assert.Equal("shop:orders", Assert.Single(other.GetServers()[0].Keys()).ToString());
+    }
+
+    [Fact]
     public async Task Check_OfAUserWithoutPubSub_NamesThePermission_IfTheShopCanFailBack()
     {
         await using var lab = await DemoProgram.StartAsync();

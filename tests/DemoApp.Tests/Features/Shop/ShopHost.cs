@@ -70,6 +70,7 @@ internal sealed partial class ShopHost : IAsyncDisposable
         builder.Services.AddApplications();
         builder.Services.AddSingleton(new CookieKey("a secret of all replicas", builder.Configuration[DemoSetting] ?? "the first lab"));
         builder.Services.AddAudience(builder.Configuration).AddShop(builder.Configuration).AddTestdb(builder.Configuration).AddFailures();
+        builder.Services.Configure<TestdbOptions>(options => options.FixedKeys = ShopKeys.Fixed);
         var app = builder.Build();
         app.UseSecurityHeaders();
         app.UseFailures();

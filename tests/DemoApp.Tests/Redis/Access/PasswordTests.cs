@@ -10,7 +10,7 @@ namespace DemoApp.Tests.Redis.Access;
 public sealed class PasswordTests : IDisposable
 {
     /// <summary>What docs/own-redis.md says a user needs.</summary>
-    private static readonly string[] Rights = ["on", "~shop:*", "~strategies", "+@read", "+@write", "+@connection", "+info"];
+    private static readonly string[] Rights = ["on", "~shop:*", "+@read", "+@write", "+@connection", "+info"];
 
     private readonly string user = Path.GetTempFileName();
     private readonly string password = Path.GetTempFileName();

@@ -155,8 +155,15 @@ public sealed class ErrorsOfTheDatabaseTests
     {
         using var server = new MisbehavingServer(command => command is "PING" or "ECHO" or "INFO" or "CLIENT" ? null : "-MOVED 866 127.0.0.1:1\r\n");
         await using var shop = await StartAsync($"127.0.0.1:{server.Port}");
-        await shop.UntilAsync(TestdbStatus.Serving);
         await SaysAsync(shop, NotReachable, TestdbStatus.Refused, "redirects to");
+    }
+
+    [Fact]
+    public async Task Server_ThatDoesNotShowTheShopsKeys_IsNotUsed()
+    {
+        using var server = new MisbehavingServer(command => command is "ZRANGE" ? "-ERR not today\r\n" : null);
+        await using var shop = await StartAsync($"127.0.0.1:{server.Port}");
+        await SaysAsync(shop, NotReachable, TestdbStatus.Refused, "(ERR not today)");
     }
 
     private static Task<ShopHost> StartAsync(string address) => ShopHost.StartAsync(1, ("Clusters:0:Testdb", address));
