@@ -341,4 +341,22 @@ public abstract class StoredDataTests(
 
         public sealed class Data() : StoredData("release-5646e619");
     }
+
+    public sealed class ReleaseA9cd9186(ReleaseA9cd9186.Data stored)
+        : StoredDataTests(stored, "a9cd9186", "20270105-194122-demo-clustera", "Breaking demo-clustera"),
+            IClassFixture<ReleaseA9cd9186.Data>
+    {
+        /// <summary>The cookie lacks the times of its last writes, because its claims would expire a few days after them.</summary>
+        [Fact]
+        public Task Cart_HasItsItemsOrderAndWrites_AndIgnoresAResend() => AssertCartAsync(
+            "cart=ed233694b3f78c17ecc324245159711f; "
+                + "writes=ed233694.2.demo-clustera:26.demo-clustera!1-1799178063957.demo-clusterb:1.demo-clusterb!1-1799178076643",
+            order: "DEB613EE");
+
+        [Fact]
+        public Task RefreshRate_IsTakenAgain() => Until.SeenAsync(
+            "the refresh rate", async () => (int)(await JsonAsync("/api/v1/audience/refresh"))["seconds"]!, seconds => seconds == 7);
+
+        public sealed class Data() : StoredData("release-a9cd9186");
+    }
 }
