@@ -47,6 +47,9 @@ internal static class TeamOverlays
         - target: {kind: Deployment, name: demoapp}
           patch: |
             - {op: replace, path: /spec/template/spec/containers/0/image, value: "{{plan.Image}}"}
+            - op: add
+              path: /spec/template/spec/containers/0/env/-
+              value: {name: Workshop__Team, value: "{{team.Name}}"}
 
         """;
 

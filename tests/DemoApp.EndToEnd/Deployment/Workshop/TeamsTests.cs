@@ -51,11 +51,13 @@ public sealed class TeamsTests : IDisposable
         var pods = await Until.SeenAsync($"the pod of {team}", () => GetAsync(team, "pods"), list => list["items"]!.AsArray().Count == 1);
         var container = pods["items"]![0]!["spec"]!["containers"]![0]!;
         var stage = container["env"]!.AsArray().Single(variable => $"{variable!["name"]}" == "Stage__Address")!;
+        var name = container["env"]!.AsArray().Single(variable => $"{variable!["name"]}" == "Workshop__Team")!;
         var route = (await GetAsync(team, "httproute/demoapp"))["spec"]!;
         var passcode = await RunAsync(
             $"kubectl -n demoapp-{team} get secret demoapp-presenter -o jsonpath={{.data.passcode}} | base64 -d");
 
         Assert.Equal("registry.example/demoapp:v1", $"{container["image"]}");
+        Assert.Equal(team, $"{name["value"]}");
         Assert.Equal($"https://{team}.lab.example/", $"{stage["value"]}");
         Assert.Equal($"""["{team}.lab.example"]""", route["hostnames"]!.ToJsonString());
         Assert.Equal("""[{"name":"public","namespace":"gateways"}]""", route["parentRefs"]!.ToJsonString());
