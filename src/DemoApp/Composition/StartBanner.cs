@@ -246,7 +246,9 @@ internal sealed record StartBanner(string Address, Target Target)
         yield return Row(name, $"{Address}/sites/{name}");
         if (Tunnels?.GetValueOrDefault(name) is { } socket)
         {
-            yield return Row("", $"{ShellCommand.Of("redis-cli", "-s", socket)}   (port-forward to {cluster.ServiceOrDefault})");
+            // On Windows, redis-cli cannot connect to a Unix socket.
+            var command = IsWindows ? "" : $"{ShellCommand.Of("redis-cli", "-s", socket)}   ";
+            yield return Row("", $"{command}(port-forward to {cluster.ServiceOrDefault})");
         }
         else if (GetRedisCliCommand(SiteSettings.AddressOf(cluster)) is { } redisCli)
         {

@@ -66,6 +66,16 @@ public sealed class StartBannerTests
         Assert.Contains("$Env:KUBECONFIG='/anna''s/config'", (Banner with { IsWindows = true }).GetText(), StringComparison.Ordinal);
 
     [Theory]
+    [InlineData(false, true)]
+    [InlineData(true, false)]
+    public void Banner_WithAPortForward_ShowsRedisCli_OnlyWhereItHasUnixSockets(bool isWindows, bool isShown)
+    {
+        var banner = Banner with { IsWindows = isWindows, Tunnels = new Dictionary<string, string> { ["demo-clustera"] = "redis.sock" } };
+
+        Assert.Equal(isShown, banner.GetText().Contains("redis-cli", StringComparison.Ordinal));
+    }
+
+    [Theory]
     [InlineData("db.example:6380", true)]
     [InlineData("redis://db:port", false)]
     public void Banner_ShowsRedisCli_OnlyForAnAddressWithAHost(string address, bool isShown)
