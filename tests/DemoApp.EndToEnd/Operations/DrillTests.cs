@@ -14,6 +14,9 @@ public sealed class DrillTests
     /// <summary>Five good checks in a row solve a drill.</summary>
     private const int EnoughChecks = 7;
 
+    /// <summary>The labels of the handout's step 4. kubectl refuses the second.</summary>
+    private const string HandoutLabels = "broken label svc testdb federation=yes; ! healthy label svc testdb federation=yes";
+
     private const string MoreMemory = """broken patch redb testdb --type merge -p '{"spec":{"memorySize":"512MB"}}'""";
     private const string Pause = "broken annotate networkchaos --all experiment.chaos-mesh.org/pause=true";
     private const string Recover = "broken exec $B-0 -- rladmin recover all";
@@ -28,7 +31,7 @@ public sealed class DrillTests
         new(2, "killPods", "broken delete pod -l redis.io/role=node --wait=false", FailOver, "Nobody recovered"),
         new(3, "fault", Recover, Pause, "still exists"),
         new(4, "linkCut", FailOver, Pause, "still exists"),
-        new(5, "missingLabel", "broken label svc testdb-federated federation=yes", FailOver, "no endpoint in another cluster"),
+        new(5, "missingLabel", HandoutLabels, FailOver, "no endpoint in another cluster"),
         new(6, "memoryLimit", Recover, FailOver, "still too low"),
         new(7, "nodeDown", Route("testdb-federated"), null, "still out of service"),
         new(8, "serviceSelector", Restart, "broken label pod -l redis.io/bdb-2 redis.io/bdb-1=1", "wrong selector"),
@@ -106,7 +109,7 @@ public sealed class DrillTests
 
         // The right fix does not solve a drill whose shop cannot be scheduled, and the checks say why.
         drill = await PlayedDrill.BeginAsync(lab, 5);
-        await drill.RunAsync("broken delete pod -l app.kubernetes.io/name=demoapp; healthy label svc testdb federation=yes");
+        await drill.RunAsync("broken delete pod -l app.kubernetes.io/name=demoapp; healthy label svc testdb federation=yes --overwrite");
         await drill.UntilAsync(view => Unmet(view).SequenceEqual([$"{drill.Broken} pod"]));
         var checks = await drill.UntilAsync(_ => true);
         Assert.Contains("no second database to check", $"{checks["conditions"]}", StringComparison.Ordinal);

@@ -94,15 +94,16 @@ internal static class Incidents
             FindForbidden = FindNodeInUse,
             FindCause = FindMissingPeer,
             Causes = setup => [new(Causes.Label, setup.Other), new(Causes.Label, setup.Cluster)],
-            Steps = scene => [.. scene.FederateWithoutPeer(), .. scene.TakeNodeDown()],
+            Steps = scene => [.. scene.MislabelPeers(), .. scene.FederateWithoutPeer(), .. scene.TakeNodeDown()],
             Script = scene => new(
                 $"The shop in {scene.Broken.Name} returns 500, although it was set up to fail over. {NoHelp}",
                 new("Which Service does the shop use, and what is behind it?"),
                 new(
                     "The federated Service has no endpoints. Compare its selector with the Services of the other clusters.",
                     scene.Broken.Line("describe", "svc", ClusterConfig.Federated), scene.Other.Line("get", "svc", "--show-labels")),
-                new("Label the healthy database's Service.", scene.LabelOther),
-                $"The Service {scene.Other.Service} in {scene.Other.Name} lacked the label that {ClusterConfig.Federated} selects by. "
+                new("Correct the label of the healthy database's Service.", scene.LabelOther),
+                $"The Service {scene.Other.Service} in {scene.Other.Name} lacked the label that {ClusterConfig.Federated} selects by: "
+                    + $"a YAML tool had turned its yes into {DrillCommands.WrongFederationValue}. "
                     + $"Nobody noticed until {scene.Broken.Name} lost its node, and with it the only endpoint.",
                 "A failover that was never exercised is not known to work. Alert when a federated Service has only local endpoints."),
         },

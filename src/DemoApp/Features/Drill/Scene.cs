@@ -47,6 +47,10 @@ internal sealed record Scene(Setup Setup, ObservedState World)
         return StepsOf(new FederateRequest([Setup.Cluster])).Select(step => step.Id == FederationSteps.EndpointStep ? waitForLocal : step);
     }
 
+    /// <summary>kubectl refuses to change a label without --overwrite, so the handout's failover does not mend this one unseen.</summary>
+    public IEnumerable<OperationStep> MislabelPeers() => World.Names.Except([Setup.Cluster])
+        .Select(peer => Do((context, ct) => context.Get<ObservedStates>().Commands(peer).Drill.SetWrongFederationLabelAsync(ct)));
+
     public IEnumerable<OperationStep> KillAllPods() =>
         StepsOf(new KillPodsRequest(Setup.Cluster, Quorum.Of(Broken).Pods.Length));
 
