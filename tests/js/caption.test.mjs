@@ -124,3 +124,46 @@ test("Caption_WhileTheLabStarts_SaysSo", () => {
 test("Caption_OfAnOutageBesideAStartingCluster_KeepsTheOutage", () => {
   assert.equal(captionOf(startingFeed(35, ["b"])).text, "The database in a waits for a repair. The shop times out with 504.");
 });
+
+/** Returns the headline and the text at a second of a scenario, after a change to the cluster with this index. */
+function changedCaption(scenario, second, index, change) {
+  const feed = feedOf(record(scenario), second);
+  change(feed.clusters[index]);
+  const { headline, text } = captionOf(feed);
+  return [headline, text];
+}
+
+test("Caption_WhenTheShopFailsAMomentBeforeTheProbe_TellsOfTheRecovery", () => {
+  assert.deepEqual(changedCaption("story", 10, 0, (a) => { a.route.status = "Refused"; }),
+    ["The database is losing its pods.", "Cluster recovery has started in a: the operator deletes all its Redis pods."]);
+});
+
+test("Caption_OfAnAct_HasAHeadline_WhicheverProbeIsFirst", () => {
+  const statuses = ["Serving", "Refused", "Silent"];
+  for (const [scenario, second] of [["story", 10], ["story", 15], ["story", 35], ["story", 55], ["two-pods", 15], ["one-pod", 11]]) {
+    for (const [database, shop] of statuses.flatMap((database) => statuses.map((shop) => [database, shop]))) {
+      const feed = feedOf(record(scenario), second), [a] = feed.clusters;
+      [a.database.status, a.route.status] = [database, shop];
+      const { act, headline, text } = captionOf(feed), where = `${scenario} at ${second}, ${database}, ${shop}: ${text}`;
+      assert.ok(act === null || headline, where);
+      assert.doesNotMatch(text, /but testdb does not/, where);
+    }
+  }
+});
+
+test("Caption_OfADatabaseThatMayBeWell_SaysWhatTheShopSees", () => {
+  assert.deepEqual(changedCaption("b-refuses", 15, 1, (b) => { b.diagnosis.incident.lostPods = 1; }),
+    ["The shop cannot reach its database.", "Connections to the database in b are refused. The shop fails with 500."]);
+  assert.deepEqual(changedCaption("b-refuses", 15, 1, (b) => { b.database.rejects = true; }),
+    ["The database returns errors.", "The database in b answers, but rejects the shop's requests. The shop fails with 500."]);
+});
+
+test("Caption_OfADeletedFederatedService_DoesNotSayThatItSendsTheRequests", () => {
+  const remove = (a) => Object.assign(a, { federated: null, diagnosis: { ...a.diagnosis, lacksService: true } });
+  const refuse = (a) => { remove(a).route.status = "Refused"; };
+  const headline = "The shop's Service does not exist.", lacks = "The shop in a uses testdb-federated, which does not exist.";
+  for (const [scenario, second] of [["story", 55], ["story", 75], ["second-round", 5]]) {
+    assert.deepEqual(changedCaption(scenario, second, 0, remove), [headline, `${lacks} Only its open connections still work.`]);
+    assert.deepEqual(changedCaption(scenario, second, 0, refuse), [headline, `${lacks} The shop fails with 500.`]);
+  }
+});

@@ -1,9 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { bandsOf, bandsOfRun, ticksOf } from "../../wwwroot/js/shared/band-data.js";
+import { withoutDiagnosis } from "../../wwwroot/js/shared/conceal.js";
 import { layoutOf, wayOf } from "../../wwwroot/js/shared/diagram/layout.js";
 import { describeSite, serversOf, sitesOf, staleSite } from "../../wwwroot/js/shared/diagram/model.js";
-import { trimHistory } from "../../wwwroot/js/shared/history.js";
+import { historyOf, trimHistory } from "../../wwwroot/js/shared/history.js";
 import { at, feedOf, record, reportOf, START } from "./clusters.mjs";
 
 const sitesAt = (history, second) => sitesOf(feedOf(history, second), at(second), history);
@@ -115,4 +116,31 @@ test("Diagram_OfAFullDatabase_SaysNeitherRefusedNorPaused", () => {
 test("Diagram_InEveryWording_SaysThatARepairIsNeeded", () => {
   const { status } = sitesAt(story, 35)[0].database;
   assert.ok(status.length > 0 && status.every((wording) => wording.includes("needs repair")), status.join());
+});
+
+test("Diagram_OfAServiceWithoutEndpoints_SaysWhatTheShopSees_AlthoughAPodWasReplaced", () => {
+  const history = record("b-refuses"), feed = feedOf(history, 15), { diagnosis } = feed.clusters[1];
+  feed.clusters[1].diagnosis = { ...diagnosis, obstacle: "NoEndpoint", incident: { ...diagnosis.incident, lostPods: 1 } };
+  const [, site] = sitesOf(feed, at(15), history);
+  assert.deepEqual([site.failure[0], site.database.status[0], site.replication.text], ["refused", "unreachable", "unknown"]);
+});
+
+test("Diagram_OfAHiddenCause_DoesNotCallADatabaseDownThatOnlyRefuses", () => {
+  const sites = [sitesAt(record("b-refuses"), 15)[1], sitesAt(story, 23)[0], sitesAt(story, 35)[0], sitesAt(story, 5)[0]];
+  assert.deepEqual(sites.map((site) => withoutDiagnosis(site).database.status[0]), ["unreachable", "unreachable", "silent", "serving"]);
+});
+
+test("Replication_DuringATakeover_IsPaused", () => assert.equal(sitesAt(record("one-pod"), 11)[0].replication.text, "paused"));
+
+test("Diagram_OfADeletedFederatedService_SaysThatItDoesNotExist", () => {
+  const history = record("story"), feed = feedOf(history, 55), [a] = feed.clusters;
+  feed.clusters[0] = { ...a, federated: null, diagnosis: { ...a.diagnosis, lacksService: true } };
+  assert.match(describeSite(sitesOf(feed, at(55), history)[0]), /served by the database in b\. That Service does not exist\. Database/);
+});
+
+test("Replay_OfAFullDatabase_SaysThatItReturnsErrors", () => {
+  const report = reportOf("b-refuses");
+  for (const { diagnoses } of report.events) if (diagnoses?.b) diagnoses.b.obstacle = "Errors";
+  const history = historyOf({ ...report, seconds: { step: 1, at: [], sites: [] } }, START);
+  assert.equal(sitesAt(history, 15)[1].database.status[0], "returns errors");
 });

@@ -112,6 +112,13 @@ internal sealed record ClusterSnapshot(
     /// <summary>Whether the federated service has a ready endpoint besides this cluster's own database.</summary>
     public bool HasFederatedPeer => Federated?.Any(endpoint => endpoint.Ready && !Endpoints.Contains(endpoint.Address)) == true;
 
+    /// <summary>Whether it is known that there is no federated service. One without endpoints exists.</summary>
+    public bool LacksFederatedService => IsCurrent && IsListed && NotAllowed.IsEmpty && Federated is null && FederatedUid is null;
+
+    /// <summary>Whether the database's Service has no ready endpoint, although its REDB reports no problem.</summary>
+    public bool IsServiceEmpty => CountEndpoints(ClusterConfig.Own) == 0
+        && Databases.Any(database => database.Name == Database && database is { IsPending: false, IsInRecovery: false });
+
     /// <summary>Counts the ready endpoints of a route's Service. Returns null if it has no Service, or they were not observed.</summary>
     public int? CountEndpoints(string route)
     {

@@ -770,7 +770,9 @@ export interface components {
             endpoints?: number | null;
             failure?: string | null;
             incident?: (components["schemas"]["ClusterIncident"] | (never | null)) | null;
+            lacksService?: boolean;
             nodes: components["schemas"]["NodesView"];
+            obstacle?: "None" | "Errors" | "NoEndpoint";
             phase: components["schemas"]["ClusterPhase"];
             repair: components["schemas"]["RepairNeed"];
             shop: components["schemas"]["TestdbStatus"];

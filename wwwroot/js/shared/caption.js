@@ -6,7 +6,7 @@ import { serversOf } from "./diagram/model.js";
 import { describeFailover } from "./failover-words.js";
 import { latency, listOf } from "./format.js";
 import { repairOf } from "./incidents.js";
-import { GROUP, OWN, activeFaults, blockingFault, clusterState, isFailing, isStarting, pageState } from "./words.js";
+import { FEDERATED, GROUP, OWN, activeFaults, blockingFault, clusterState, isFailing, isStarting, pageState } from "./words.js";
 
 /** @import { Cluster, Feed, Incident } from "../../../tests/checks/types/api.js" */
 
@@ -33,6 +33,9 @@ const HEADLINES = {
   back: "The database is back.",
   reset: "Back to the start.",
   outage: "The database is out.",
+  unreachable: "The shop cannot reach its database.",
+  errors: "The database returns errors.",
+  noService: "The shop's Service does not exist.",
 };
 /** @type {Record<string, string>} */
 const EFFECTS = { Down: " The shop fails with 500.", Silent: " The shop times out with 504." };
@@ -53,6 +56,8 @@ function newsOf({ clusters, operations, hiddenMode, outage: { phase, cluster: na
   if (phase === "Resetting") {
     return { headline: HEADLINES.reset, text: "Restoring the initial state: every shop goes back to the database in its own cluster." };
   }
+  const misrouted = clusters.find(({ diagnosis }) => diagnosis.lacksService);
+  if (misrouted) return missingService(misrouted);
   const cluster = clusters.find((candidate) => candidate.name === name), incident = cluster?.diagnosis.incident;
   if (cluster && (isFailing(pageState(cluster)) || isFailing(clusterState(cluster)))) {
     const news = outage(cluster, clusters, phase, hiddenMode);
@@ -75,13 +80,34 @@ function newsOf({ clusters, operations, hiddenMode, outage: { phase, cluster: na
   }
 }
 
+/** Kubernetes does not close the connections of a Service that is deleted. @param {Cluster} cluster @returns {News} */
+function missingService(cluster) {
+  const shop = pageState(cluster), effect = shop === "Serving" ? " Only its open connections still work." : EFFECTS[shop] ?? "";
+  return { headline: HEADLINES.noService, text: `The shop in ${cluster.name} uses ${FEDERATED}, which does not exist.${effect}` };
+}
+
+/**
+ * The shop fails, although the last probe of its cluster's database has succeeded.
+ * @param {Cluster} cluster
+ * @param {string} service
+ * @param {string} effect
+ * @returns {News}
+ */
+function cutOff(cluster, service, effect) {
+  const { name, diagnosis: { incident } } = cluster, headline = HEADLINES.unreachable;
+  if (service !== OWN) return { headline, text: `The database in ${name} is serving, but ${service} does not reach it.${effect}` };
+  // The shop and the probe use the same Service, so one of them is only a moment ahead.
+  if (incident?.endedAt === null) return degraded(cluster, incident);
+  return { headline, text: `The shop in ${name} is not served by its database.${effect}` };
+}
+
 /** @param {Cluster} cluster @param {Cluster[]} clusters @param {string} phase The outage's. @param {boolean} isHidden @returns {News} */
 function outage(cluster, clusters, phase, isHidden) {
   const { name } = cluster, shop = pageState(cluster), service = cluster.route?.service ?? OWN, servers = serversOf(cluster, clusters);
   const target = servers.length === 1 ? servers[0] : "the other clusters", isFailedOver = shop === "Serving" && service !== OWN;
   const effect = isFailedOver ? ` The shop works via ${target}.` : EFFECTS[shop] ?? "";
 
-  if (!isFailing(clusterState(cluster))) return { text: `The database in ${name} is serving, but ${service} does not reach it.${effect}` };
+  if (!isFailing(clusterState(cluster))) return cutOff(cluster, service, effect);
   if (phase === "Repairing") return { headline: HEADLINES.repair, text: `rladmin is recovering the database in ${name}.` };
   if (phase === "FailingOver" && isFailedOver) {
     const text = `The database in ${name} is out, but its shop works: ${describeFailover(cluster, target, clusters.length)}.`;
@@ -143,12 +169,15 @@ function down(cluster) {
     return { headline: ready === 0 ? HEADLINES.noPods : HEADLINES.noQuorum, text: `${name} ${lost}.` };
   }
   if (lostPods > 0 && incident?.lostQuorum) return { text: `${name} has its quorum back, but its database is not serving yet.` };
-  if (lostPods > 0) {
+  if (lostPods > 0 && ready < total) {
     const text = `${name} lost ${podCount(lostPods, total)} but keeps its quorum. The database is failing over to another pod.`;
     return { title: POD_LOST, text };
   }
-  const symptom = clusterState(cluster) === "Down" ? "rejects the shop's requests" : "accepts connections but does not respond";
-  return { text: `The database in ${name} ${symptom}.` };
+  if (clusterState(cluster) !== "Down") return { text: `The database in ${name} accepts connections but does not respond.` };
+  if (cluster.database?.rejects) {
+    return { headline: HEADLINES.errors, text: `The database in ${name} answers, but rejects the shop's requests.` };
+  }
+  return { headline: HEADLINES.unreachable, text: `Connections to the database in ${name} are refused.` };
 }
 
 /**
@@ -166,7 +195,10 @@ function degraded(cluster, incident) {
   if (clusterState(cluster) !== "Serving") return { title: "Connecting", text: `Waiting for the next probe of the database in ${name}.` };
   if (fault) return { title: FAULT, text: fault.caption ?? "" };
   if (ready === total) return { title: "Degraded", text: `The Redis cluster in ${name} is in state ${cluster.rec?.state}, but serves.` };
-  if (quorum === false) return { text: `${name} has ${ready} of ${total} Redis pods ready, too few for a quorum.` };
+  if (quorum === false) {
+    const headline = incident.lostPods > 0 ? HEADLINES.breaking : HEADLINES.noQuorum;
+    return { headline, text: `${name} has ${ready} of ${total} Redis pods ready, too few for a quorum.` };
+  }
   if (incident.lostPods === 0 || incident.recovery || incident.lostQuorum) {
     const text = `${ready} of ${total} Redis pods are ready in ${name}. That is a quorum, so the database is serving.`;
     return { title: "Pods starting", text };

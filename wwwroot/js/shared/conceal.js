@@ -13,11 +13,13 @@ export function withoutCause(feed) {
 }
 
 /**
- * Leaves the database's state, and drops the diagnosis that the diagram adds to it, such as "needs repair".
+ * Leaves what the shop sees of the database, and drops the diagnosis that the diagram adds to it, such as "needs repair". A refused
+ * connection does not tell whether the database is down, or only the way to it.
  * @param {Site} site
  * @returns {Site}
  */
 export function withoutDiagnosis(site) {
   if (site.database.rejects) return site;
-  return { ...site, database: { state: site.database.state, status: [site.database.state.toLowerCase()] } };
+  const { state } = site.database;
+  return { ...site, database: { state, status: [state === "Down" ? "unreachable" : state.toLowerCase()] } };
 }

@@ -102,7 +102,7 @@ function clusterOf(name, values, at, previous) {
   return {
     name, diagnosis, connected: values.Reach !== "no", kubernetes: values.Reach !== "none",
     rec: (values.Rec ?? "none") === "none" ? null : { state: values.Rec },
-    database: { name: OWN, status, since: since(previous?.database, status) },
+    database: { name: OWN, status, since: since(previous?.database, status), rejects: diagnosis.obstacle === "Errors" },
     route: { service, status: diagnosis.shop, since: since(previous?.route, diagnosis.shop) },
     federated: federated.length > 0 ? federated : null,
     faults: values.Faults && values.Faults !== "none" ? JSON.parse(values.Faults) : [],

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Diagnosis;
@@ -12,6 +13,14 @@ internal sealed record ClusterDiagnosis(
 {
     /// <summary>The number of ready endpoints of the Service that the shop uses. Null without one, or if unknown or hidden.</summary>
     public int? Endpoints { get; init; }
+
+    /// <summary>Why the shop gets nothing from a database that may be running. It is absent if there is no such sign.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public Obstacle Obstacle { get; init; }
+
+    /// <summary>Whether the shop uses the federated service, and that does not exist. It is absent if not.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool LacksService { get; init; }
 
     internal ClusterFacts Facts { get; private init; } = null!;
 
@@ -68,15 +77,18 @@ internal sealed record ClusterDiagnosis(
         var nodes = NodesView.From(facts);
         var hasLostNodesNow = isUnrepaired || facts.HasQuorum == false || facts.Rec is { IsUp: false };
         var isDownSinceLoss = previous is { HasLostNodes: true } && !facts.IsDatabaseServing;
+        var hasLostNodes = hasLostNodesNow || isDownSinceLoss;
         var next = new ClusterDiagnosis(phase, nodes, facts.Shop, Projections.RepairNeedOf(phase, facts), previous?.Incident)
         {
             Facts = facts,
             // A shop that is served has an endpoint, whether or not the watch has seen it.
             Endpoints = facts is { Endpoints: 0, Shop: TestdbStatus.Serving } ? null : facts.Endpoints,
+            Obstacle = Obstacles.Find(facts, hasLostNodes),
+            LacksService = facts is { LacksService: true, IsStarting: false },
             History = previous?.History ?? ClusterHistory.Unknown,
             Start = start,
             IsUnrepaired = isUnrepaired,
-            HasLostNodes = hasLostNodesNow || isDownSinceLoss,
+            HasLostNodes = hasLostNodes,
             ReadyWhenHealthy = phase == ClusterPhase.Healthy ? nodes.Ready : previous?.ReadyWhenHealthy,
         };
         return next.WithIncident(next.FollowIncident(now));

@@ -25,6 +25,12 @@ internal sealed record ClusterFacts(string Name, RecSnapshot? Rec, Quorum Quorum
     /// <summary>The number of ready endpoints of the route's Service, if it is known.</summary>
     public int? Endpoints { get; init; }
 
+    /// <inheritdoc cref="ClusterSnapshot.IsServiceEmpty"/>
+    public bool IsServiceEmpty { get; init; }
+
+    /// <summary>Whether the shop uses the federated service, and that does not exist.</summary>
+    public bool LacksService { get; init; }
+
     /// <summary>The kinds of the active network faults. One of no known kind may be another team's, and is left out.</summary>
     public ImmutableArray<string> Faults { get; init => field = value.RemoveAll(kind => kind == NetworkFaults.Other); } = [];
 
@@ -89,6 +95,7 @@ internal sealed record ClusterFacts(string Name, RecSnapshot? Rec, Quorum Quorum
     {
         Rec = Rec is null ? null : Rec with { ClusterRecovery = false },
         Endpoints = null,
+        IsServiceEmpty = false,
         Faults = [],
         IsBlocked = false,
         WasLeftBroken = false,
@@ -106,6 +113,8 @@ internal sealed record ClusterFacts(string Name, RecSnapshot? Rec, Quorum Quorum
             ArePodsVisible = arePodsCurrent && Quorum.IsKnown(cluster),
             IsFederated = cluster.Federated is not null,
             Endpoints = cluster.CountEndpoints(route),
+            IsServiceEmpty = cluster.IsServiceEmpty,
+            LacksService = route == TestdbRoute.Federated && cluster.LacksFederatedService,
             Faults = [.. cluster.Chaos.Faults.Where(chaos => chaos.IsInjected).Select(NetworkFaults.KindOf)],
             IsBlocked = NetworkFaults.FindBlocking(cluster) is not null,
             HasAccessProblem = database is { Talks: true } or { TunnelError: not null },

@@ -45,6 +45,42 @@ public sealed class EndpointCountTests
     [Fact]
     public void HiddenCause_HasNoCount() => AssertCount(null, Observe(Empty).WithoutCause());
 
+    [Fact]
+    public void FederatedService_IsMissing_OnlyIfTheShopUsesIt_AndItIsKnownNotToExist()
+    {
+        ClusterFacts[] observed =
+        [
+            Observe(Empty, TestdbRoute.Federated),
+            Observe(Empty),
+            Observe(Federated, TestdbRoute.Federated),
+            Observe(Empty with { FederatedUid = "without-endpoints" }, TestdbRoute.Federated),
+            Observe(Empty with { IsListed = false }, TestdbRoute.Federated),
+            Observe(Empty with { NotAllowed = [new(new("list", "", "services"), "a", "redis", false, null)] }, TestdbRoute.Federated),
+        ];
+
+        Assert.Equal([true, false, false, false, false, false], observed.Select(facts => Replay(facts).LacksService));
+    }
+
+    [Fact]
+    public void EmptyService_IsAnObstacle_OnlyBesideAnActiveDatabase_AndNotIfTheCauseIsHidden()
+    {
+        var database = new DatabaseSnapshot(Empty.Database, IsPersistent: true, IsActiveActive: true);
+        var active = Empty with { Pods = Facts.Parse("ok").Quorum.Pods, Databases = [database] };
+        ClusterFacts[] others =
+        [
+            Observe(active).WithoutCause(),
+            Observe(active with { Endpoints = Federated.Endpoints }),
+            Observe(active with { Databases = [] }),
+            Observe(active with { Databases = [database with { IsInRecovery = true }] }),
+        ];
+
+        Assert.Equal(Obstacle.NoEndpoint, Replay(Observe(active, TestdbRoute.Group)).Obstacle);
+        Assert.All(others, facts => Assert.Equal(Obstacle.None, Replay(facts).Obstacle));
+    }
+
+    private static ClusterDiagnosis Replay(ClusterFacts live) =>
+        ClusterDiagnosis.Next(null, RecordedFacts.From(live).ToFacts("a"), DateTimeOffset.UnixEpoch);
+
     private static ClusterFacts Observe(ClusterSnapshot cluster, string route = TestdbRoute.Own) =>
         ClusterFacts.From(cluster, Worlds.Health("a", TestdbStatus.Refused), route, TestdbStatus.Refused);
 

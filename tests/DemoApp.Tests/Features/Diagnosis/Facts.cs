@@ -23,6 +23,7 @@ internal static class Facts
             "unprobed" => facts with { Database = TestdbStatus.Unknown, Shop = TestdbStatus.Unknown },
             "rerouted" => facts with { Route = TestdbRoute.Group, Shop = TestdbStatus.Serving },
             "errors" => facts with { HasAccessProblem = true },
+            "empty" => facts with { IsServiceEmpty = true },
             "blind" => facts with { IsCurrent = false, ArePodsVisible = false },
             "left-broken" => facts with { WasLeftBroken = true },
             "partition" => facts with { Faults = [NetworkFaults.Silent], IsBlocked = true },

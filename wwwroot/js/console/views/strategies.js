@@ -26,7 +26,7 @@ export function createStrategies() {
   /** @param {Strategies["waits"]} waits */
   function showWaits(waits) {
     picture.hidden = !waits?.rows.length;
-    setText(title, picture.hidden ? "Test clients" : `Test clients, while the database in ${waits?.site} was down`);
+    setText(title, picture.hidden ? "Test clients" : `Test clients, during the outage in ${waits?.site}`);
     setText(summary, waits?.summary ?? EMPTY);
     if (!waits) return;
     setText(since, `test client, from ${timeOfDay(waits.since)}`);

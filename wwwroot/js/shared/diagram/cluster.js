@@ -24,7 +24,7 @@ export function drawCluster(site, place, letter, sites) {
     shape("rect.card", { x: card.x + 2, y: card.y + 2, width: card.width - 4, height: card.height - 4, rx: isRow ? 12 : 20 }),
     drawName(site.name, isRow ? "" : letter, name, isRow || isCompact),
     (isRow ? drawShortShop : drawShop)(site.shop, place.shop),
-    shape(site.service.endpoints === 0 ? "rect.service.no-endpoint" : "rect.service", { ...service, rx: 22 }),
+    shape(site.service.endpoints === 0 || site.service.isMissing ? "rect.service.no-endpoint" : "rect.service", { ...service, rx: 22 }),
     (isRow ? drawShortService : drawService)(site.service, service),
     panel && shape("rect.panel", { ...panel, rx: 12 }),
     drawDatabase(site.database, place.database, isRow, sites),
@@ -32,18 +32,26 @@ export function drawCluster(site, place, letter, sites) {
 }
 
 /** @param {Site["service"]} service @param {Box} box */
-function drawService({ kind, name, endpoints }, box) {
+function drawService(service, box) {
+  const { kind, name } = service, note = noteOf(service);
   const indent = kind ? textWidth(kind, TEXT) + 14 : 0, width = Math.min(box.width - 24 - indent, textWidth(name, TEXT, "code"));
-  const centre = box.x + box.width / 2, x = centre - (indent + width) / 2, y = middle(box) - (endpoints === null ? 0 : 17);
+  const centre = box.x + box.width / 2, x = centre - (indent + width) / 2, y = middle(box) - (note === null ? 0 : 17);
   return shape("g", {},
     label(kind, { x, y, size: TEXT, style: "soft" }),
     label(name, { x: x + indent, y, size: TEXT, width, style: "code" }),
-    endpoints === null ? null : label(describeEndpoints(endpoints), { x: centre, y: y + 32, size: TEXT, anchor: "middle", style: "bold" }));
+    note === null ? null : label(note, { x: centre, y: y + 32, size: TEXT, anchor: "middle", style: "bold" }));
+}
+
+/** @param {Site["service"]} service */
+function noteOf({ endpoints, isMissing }) {
+  if (isMissing) return "does not exist";
+  return endpoints === null ? null : describeEndpoints(endpoints);
 }
 
 /** @param {Site["service"]} service @param {Box} box */
-function drawShortService({ name, endpoints }, box) {
-  const wordings = endpoints === null ? name : [`${name} (${endpoints})`, `${name.replace("testdb-", "…")} (${endpoints})`];
+function drawShortService({ name, endpoints, isMissing }, box) {
+  const note = isMissing ? "gone" : endpoints;
+  const wordings = note === null ? name : [`${name} (${note})`, `${name.replace("testdb-", "…")} (${note})`];
   return label(wordings, { x: box.x + box.width / 2, y: middle(box), size: TEXT, width: box.width - 24, anchor: "middle", style: "code" });
 }
 

@@ -15,7 +15,7 @@ import { GROUP, OWN, activeFaults, blockingFault, clusterState, isFailing, isSta
  * @property {boolean} isPlain Whether it is a Redis server without Kubernetes, and so without pods and a rec.
  * @property {{ state: string, status: string[], note: string[] }} shop
  * @property {string[]} failure Why a request ends before the database; empty if it is served.
- * @property {{ name: string, kind: string, endpoints: number | null }} service
+ * @property {{ name: string, kind: string, endpoints: number | null, isMissing?: boolean }} service
  * @property {string[]} servedBy The clusters whose databases get this shop's requests.
  * @property {{ kind: string, text: string } | null} fault The network fault between the clients and this database.
  * @property {{ state: string, status: string[], rejects?: boolean }} database One that rejects commands is up, and may answer others.
@@ -58,7 +58,7 @@ export function sitesOf({ clusters, operations, outage, hiddenMode }, now, histo
 export function staleSite(site) {
   const note = site.shop.state in STATUS ? [`was ${site.shop.status[0]}`] : [];
   return {
-    ...site, servedBy: [], failure: [], fault: null, rec: null, service: { ...site.service, endpoints: null },
+    ...site, servedBy: [], failure: [], fault: null, rec: null, service: { ...site.service, endpoints: null, isMissing: false },
     shop: { state: "Unknown", status: ["Unknown"], note }, database: { state: "Unknown", status: ["unknown"] },
     pods: { ...site.pods, quorum: null, ready: 0, pods: site.pods.pods.map((pod) => ({ ...pod, state: "unknown" })) },
     replication: site.replication && { state: "unknown", text: "unknown", cutFrom: [] },
@@ -129,6 +129,7 @@ export function describeSite(site) {
   return [
     `${name}:`,
     shop.state in STATUS ? `the shop returns ${shop.status[0]} via ${service.name}${source}.` : "the shop's state is unknown.",
+    service.isMissing && "That Service does not exist.",
     service.endpoints !== null && `The Service has ${describeEndpoints(service.endpoints)}.`,
     `Database: ${database.status[0]}.`,
     fault && `Network fault: ${fault.text}.`,
@@ -154,6 +155,7 @@ function serviceOf(cluster, isHidden) {
   const route = cluster.route?.service ?? OWN;
   if (cluster.kubernetes === false) return { name: "Redis client", kind: "", endpoints: null };
   if (route === GROUP) return { name: route, kind: "Client", endpoints: null };
+  if (cluster.diagnosis.lacksService) return { name: route, kind: "Service", endpoints: null, isMissing: true };
   const name = route === OWN ? cluster.database?.name ?? OWN : route;
   return { name, kind: "Service", endpoints: isHidden ? null : cluster.diagnosis.endpoints ?? null };
 }
@@ -174,6 +176,7 @@ function databaseOf(cluster, isRepaired, now) {
   if (isStarting(cluster)) return { state: "Unknown", status: ["starting"] };
   if (cluster.database?.tunnelBroken) return { state: "Unknown", status: ["unknown"] };
   if (cluster.database?.rejects) return { state, status: ["returns errors", "errors"], rejects: true };
+  if (cluster.diagnosis.obstacle === "NoEndpoint") return { state, status: ["unreachable"] };
   if (cluster.diagnosis.phase === "AwaitingRepair") return { state, status: [`${word}, needs repair`, "needs repair"] };
   return { state, status: age ? [`${word} for ${age}`, `${word} ${age}`, word] : [word] };
 }
@@ -209,10 +212,11 @@ function replicationOf(clusters, { repaired, operations }, now, samples) {
   const isInterrupted = cuts.length > 0 || isCatchingUp || clusters.some((one) => clusterState(one) !== "Serving");
 
   return clusters.map((cluster) => {
-    const state = clusterState(cluster), { incident } = cluster.diagnosis, lagMs = sample?.sites[cluster.name]?.lagMs ?? null;
+    const state = clusterState(cluster), { incident, nodes } = cluster.diagnosis, lagMs = sample?.sites[cluster.name]?.lagMs ?? null;
     const cutFrom = cuts.filter((ends) => ends.includes(cluster.name)).flat().filter((name) => name !== cluster.name);
     // A database that is down beside its pods may only be full, or behind a broken service. That says nothing about its replication.
-    const isStopped = incident?.lostPods || incident?.recovery || incident?.lostQuorum;
+    const lacksPods = incident?.lostPods && nodes.ready < nodes.total;
+    const isStopped = lacksPods || incident?.recovery || incident?.lostQuorum;
     if (cutFrom.length > 0) return { state: "cut", text: "link cut", cutFrom };
     if (isFailing(state) && isStopped) return { state: "paused", text: "paused", cutFrom };
     // A database that is only cut off from its clients keeps replicating.

@@ -30,7 +30,7 @@ internal static class MarkdownReport
         }
         if (report.Waits is { HasEnoughRequests: true } waits)
         {
-            Line(text, $"\n## Test clients, while the database in {Cell(waits.Site)} was down\n");
+            Line(text, $"\n## Test clients, during the outage in {Cell(waits.Site)}\n");
             Table(text, ReportWords.WaitColumns, ReportWords.Waits(waits));
         }
         foreach (var site in report.Sites)

@@ -36,7 +36,11 @@ internal sealed class ReportBands(Report report, TimeAxis axis)
 
     private BandSegment[] Shop(SiteColumns site) => Segments(bands[site.Site].Shop, "200", "500", "504");
 
-    private BandSegment[] Database(SiteColumns site) => Segments(bands[site.Site].Database, "serving", "down", "silent");
+    private BandSegment[] Database(SiteColumns site)
+    {
+        var down = ReportFigures.OnlyReturnedErrors(report, site.Site) ? "errors" : "down";
+        return Segments(bands[site.Site].Database, "serving", down, "silent");
+    }
 
     private BandSegment[] Segments(IEnumerable<StateSpan> spans, string serving, string down, string silent) =>
     [

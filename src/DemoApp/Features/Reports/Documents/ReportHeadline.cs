@@ -1,4 +1,5 @@
 using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Model;
 using DemoApp.Redis;
 using static DemoApp.Features.Reports.Figures.ReportFigures;
@@ -70,10 +71,13 @@ internal static class ReportHeadline
             { ToFailOver: null } => Figure.Duration("Shop downtime", shop ?? 0, "errors of the built-in visitor"),
             _ => Figure.Duration("Shop downtime", shop ?? 0, "errors, until a failover ended them"),
         };
-        yield return Figure.Duration("Database downtime", figures.DatabaseDowntimeSeconds, "down or silent");
+        var symptom = OnlyReturnedErrors(report, site.Site) ? "it answered, but rejected the shop's requests" : "down or silent";
+        yield return Figure.Duration("Database downtime", figures.DatabaseDowntimeSeconds, symptom);
         if (figures.DatabaseUnknownSeconds > 0)
         {
-            yield return Figure.Duration("Database unknown", figures.DatabaseUnknownSeconds, "the port-forward to it was broken");
+            var wasServiceBroken = ClusterPeriod.List(report, site.Site).Any(period => period.IsServiceBroken);
+            var why = wasServiceBroken ? "unreachable, because its Service had no endpoint" : "the port-forward to it was broken";
+            yield return Figure.Duration("Database unknown", figures.DatabaseUnknownSeconds, why);
         }
         if (figures.NoPodReadySeconds > 0)
         {

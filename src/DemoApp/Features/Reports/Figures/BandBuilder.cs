@@ -38,7 +38,7 @@ internal static class BandBuilder
         var databaseBand = Overlay(
             database.Where(span => span.To <= eventsFrom.ToUnixTimeSeconds()),
             Observe(seconds, periods, cluster => WordOf(cluster.Facts.Database)), database);
-        var unobserved = Observe(seconds, periods.Where(period => period.Cluster.Facts.IsTunnelBroken), _ => "unobserved");
+        var unobserved = Observe(seconds, periods.Where(period => period.IsUnobserved), _ => "unobserved");
         return new(site.Site, Overlay(betweenVisits, untilFailure, shop, observed), [.. Subtract(databaseBand, unobserved)]);
 
         IEnumerable<StateSpan> Sample(Func<int, TestdbStatus> statusAt) =>

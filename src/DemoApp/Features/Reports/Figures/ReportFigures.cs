@@ -1,3 +1,4 @@
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Reports.Model;
 
@@ -26,7 +27,7 @@ internal static class ReportFigures
             site.Site, Downtime(report, site), Math.Round(DatabaseDowntime(report, site), 3), Total(period => period.ReadyPods == 0),
             Total(period => period.ReadyPods == period.Cluster.Nodes.Total && period.IsDatabaseDown), report.WritesLost)
         {
-            DatabaseUnknownSeconds = Math.Round(TunnelDowntime(report, site), 3),
+            DatabaseUnknownSeconds = Math.Round(UnobservedSeconds(report, site), 3),
         };
 
         double Total(Func<ClusterPeriod, bool> counts) => Math.Round(ClusterPeriod.Total(report, sincePodsLost.Where(counts)), 3);
@@ -58,6 +59,13 @@ internal static class ReportFigures
     public static double DatabaseDowntime(Report report, SiteReport site) =>
         ClusterPeriod.Total(report, ClusterPeriod.List(report, site.Site).Where(period => period.IsDatabaseDown));
 
+    /// <summary>Returns whether the database answered throughout its downtime, as a full one does.</summary>
+    public static bool OnlyReturnedErrors(Report report, string site)
+    {
+        var down = ClusterPeriod.List(report, site).Where(period => period.IsDatabaseDown && period.To > period.From).ToArray();
+        return down.Length > 0 && down.All(period => period.Cluster.Obstacle == Obstacle.Errors);
+    }
+
     public static SiteReport[] ShopsDown(Report report) =>
     [
         .. report.Sites.Where(site => Downtime(report, site) > 0 || site.Times.FirstFailureAt is not null)
@@ -65,7 +73,7 @@ internal static class ReportFigures
     ];
 
     public static SiteReport[] DatabasesDown(Report report) =>
-        [.. report.Sites.Where(site => site.Times.StoppedAt is not null && !LostOnlyItsTunnel(report, site))];
+        [.. report.Sites.Where(site => site.Times.StoppedAt is not null && !WasOnlyUnobserved(report, site))];
 
     public static double? Downtime(Report report, SiteReport site)
     {
@@ -91,9 +99,9 @@ internal static class ReportFigures
         return report.FirstBroken() ?? report.Sites.FirstOrDefault(site => site.Site == cluster) ?? report.Sites.FirstOrDefault();
     }
 
-    private static double TunnelDowntime(Report report, SiteReport site) =>
-        ClusterPeriod.Total(report, ClusterPeriod.List(report, site.Site).Where(period => period.Cluster.Facts.IsTunnelBroken));
+    private static double UnobservedSeconds(Report report, SiteReport site) =>
+        ClusterPeriod.Total(report, ClusterPeriod.List(report, site.Site).Where(period => period.IsUnobserved));
 
-    private static bool LostOnlyItsTunnel(Report report, SiteReport site) =>
-        TunnelDowntime(report, site) > 0 && DatabaseDowntime(report, site) == 0;
+    private static bool WasOnlyUnobserved(Report report, SiteReport site) =>
+        UnobservedSeconds(report, site) > 0 && DatabaseDowntime(report, site) == 0;
 }

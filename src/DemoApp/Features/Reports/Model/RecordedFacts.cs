@@ -36,6 +36,14 @@ internal sealed record RecordedFacts(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsStarting { get; init; }
 
+    /// <summary>Whether the database was active, and its Service had no endpoint. It is absent if not, and in earlier releases.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsServiceEmpty { get; init; }
+
+    /// <summary>Whether the shop used a federated service that did not exist. It is absent if not, and in earlier releases.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool LacksService { get; init; }
+
     public static RecordedFacts From(ClusterFacts facts) => new(
         facts.Rec is { } rec ? new(rec.Name, rec.State, rec.ClusterRecovery == true) { CreatedAt = rec.CreatedAt } : null,
         facts.Quorum.Desired,
@@ -45,6 +53,8 @@ internal sealed record RecordedFacts(
     {
         IsTunnelBroken = facts.IsTunnelBroken,
         IsStarting = facts.IsStarting,
+        IsServiceEmpty = facts.IsServiceEmpty,
+        LacksService = facts.LacksService,
     };
 
     public ClusterFacts ToFacts(string cluster)
@@ -66,6 +76,8 @@ internal sealed record RecordedFacts(
             IsTunnelBroken = IsTunnelBroken,
             WasLeftBroken = WasLeftBroken,
             IsStarting = IsStarting,
+            IsServiceEmpty = IsServiceEmpty,
+            LacksService = LacksService,
         };
     }
 
