@@ -8,8 +8,8 @@ namespace DemoApp.Kubernetes;
 /// <param name="IsActiveActive">Whether it replicates with databases of other clusters.</param>
 internal sealed record DatabaseSnapshot(string Name, bool IsPersistent, bool IsActiveActive)
 {
-    /// <summary>The resource's own word, which has the interval, such as <c>snapshotEvery12Hour</c>. Null without a resource.</summary>
-    public string? Persistence { get; init; }
+    /// <summary>The resource's own word, which has the interval, such as <c>snapshotEvery12Hour</c>.</summary>
+    public string Persistence { get; init; } = "disabled";
 
     /// <summary>The clusters that the REAADB lists, including this one.</summary>
     public ImmutableArray<string> Participants { get; init; } = [];

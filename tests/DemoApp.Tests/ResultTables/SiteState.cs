@@ -65,7 +65,7 @@ internal sealed record SiteState(ClusterSnapshot Cluster, TestdbHealth Health, S
         "no-endpoint" => With(Cluster with { Endpoints = [] }),
 
         // Its custom resources
-        "no-persistence" => With(Database with { IsPersistent = false }),
+        "no-persistence" => With(Database with { IsPersistent = false, Persistence = "disabled" }),
         "no-replica" => With(Database with { HasReplica = false }),
         "standalone" => With(Database with { IsActiveActive = false, IsReplicating = false }),
         "not-replicating" => With(Database with { IsReplicating = false, IsReplicationDown = true }),

@@ -30,9 +30,9 @@ public sealed class OperationGuardsTests(RunningApplication program) : IClassFix
     [Fact]
     public void LastClusterThatServes_NeedsItsName_AlthoughNoneIsHealthy()
     {
-        var risk = BreakRisks.LastCluster(["a"], Worlds.Of(Worlds.Cluster("a", state: "Error")));
+        var risks = BreakRisks.LastCluster(["a"], Worlds.Of(Worlds.Cluster("a", state: "Error")));
 
-        Assert.Equal("a", risk?.Cluster);
+        Assert.Equal("a", Assert.Single(risks).Cluster);
     }
 
     [Fact]

@@ -10,7 +10,8 @@ internal static class DatabaseFacts
     {
         foreach (var database in cluster.Databases)
         {
-            yield return $"{database.Name} in {cluster.Name} has {Persistence(database)}, {Replica(database)} and {Peers(database)}.";
+            yield return $"{database.Name} in {cluster.Name} has persistence {database.Persistence}, {Replica(database)} and "
+                + $"{Peers(database)}.";
         }
         if (cluster.Databases.All(database => database.Name != cluster.Database))
         {
@@ -20,9 +21,6 @@ internal static class DatabaseFacts
         }
         yield return $"{cluster.Name} may have other databases, which DemoApp cannot see.";
     }
-
-    private static string Persistence(DatabaseSnapshot database) =>
-        database.IsPersistent ? $"the persistence {database.Persistence}" : "no persistence";
 
     private static string Replica(DatabaseSnapshot database) => database.HasReplica switch
     {

@@ -8,62 +8,49 @@ namespace DemoApp.Features.Operations.Kinds;
 internal static class BreakRisks
 {
     /// <summary>The risks of taking these clusters down.</summary>
-    public static ImmutableArray<OperationRisk> OfOutage(ImmutableArray<ClusterSnapshot> asked, ObservedState world) => Found(
+    public static ImmutableArray<OperationRisk> OfOutage(ImmutableArray<ClusterSnapshot> asked, ObservedState world) =>
     [
-        .. asked.Select(cluster => NeverAnswered(cluster, world)),
-        .. asked.Select(cluster => NeedlessRecovery(cluster, world)),
-        LastCluster([.. asked.Select(cluster => cluster.Name)], world),
-    ]);
-
-    /// <summary>The risks of deleting pods while the cluster keeps its quorum.</summary>
-    public static ImmutableArray<OperationRisk> OfPodLoss(ClusterSnapshot cluster, ObservedState world) =>
-        Found([NeverAnswered(cluster, world)]);
-
-    /// <summary>The risks of cutting these clusters' databases off, which deletes no pod.</summary>
-    public static ImmutableArray<OperationRisk> OfFault(string[] asked, ObservedState world) => Found([LastCluster(asked, world)]);
+        .. asked.SelectMany(cluster => NeverAnswered(cluster, world)),
+        .. asked.SelectMany(cluster => NeedlessRecovery(cluster, world)),
+        .. LastCluster([.. asked.Select(cluster => cluster.Name)], world),
+    ];
 
     /// <summary>Finds the last healthy cluster among those that go down. Without a healthy one, the last that serves counts.</summary>
-    public static OperationRisk? LastCluster(string[] asked, ObservedState world)
+    public static OperationRisk[] LastCluster(string[] asked, ObservedState world)
     {
         var healthy = world.Clusters.Where(world.IsAvailable).ToArray();
         var (left, what) = healthy.Length > 0 ? (healthy, "healthy cluster") : (ImpactSummary.Left([], world), "cluster that serves");
         if (left.LastOrDefault(cluster => asked.Contains(cluster.Name)) is not { } last
             || left.Any(cluster => !ImpactSummary.IsHit(cluster, asked, world)))
         {
-            return null;
+            return [];
         }
 
-        return new("Last healthy cluster", last.Name, $"{last.Name} is the last {what}.", "break it anyway")
-        {
-            Impact = ImpactSummary.Of(asked, world).Text,
-        };
+        var impact = ImpactSummary.Of(asked, world).Text;
+        return [new("Last healthy cluster", last.Name, $"{last.Name} is the last {what}.", "break it anyway") { Impact = impact }];
     }
 
-    private static ImmutableArray<OperationRisk> Found(OperationRisk?[] candidates) => [.. candidates.OfType<OperationRisk>()];
-
     /// <summary>An outage that DemoApp has seen explains the silence, and the break may be its cure.</summary>
-    private static OperationRisk? NeverAnswered(ClusterSnapshot cluster, ObservedState world)
+    public static OperationRisk[] NeverAnswered(ClusterSnapshot cluster, ObservedState world)
     {
         if (world.IsLab || world.Health(cluster.Name) is not { NeverAnswered: true } || world.Diagnose(cluster.Name).HasLostNodes)
         {
-            return null;
+            return [];
         }
 
-        return new(
-            "Never reached", cluster.Name,
-            $"{Wording.Database(cluster)} has never answered, so DemoApp cannot tell whether this is the right cluster, "
-                + "and may not see it come back. demoapp check says what to correct.");
+        var text = $"{Wording.Database(cluster)} has never answered, so DemoApp cannot tell whether this is the right cluster, "
+            + "and may not see it come back. demoapp check says what to correct.";
+        return [new("Never reached", cluster.Name, text)];
     }
 
-    private static OperationRisk? NeedlessRecovery(ClusterSnapshot cluster, ObservedState world)
+    private static OperationRisk[] NeedlessRecovery(ClusterSnapshot cluster, ObservedState world)
     {
         if (!NodeLoss.IsInError(cluster) || NodeLoss.IsLost(cluster, world))
         {
-            return null;
+            return [];
         }
 
-        return new(
-            "Majority not lost", cluster.Name, $"{NodeLoss.DescribeError(cluster, world)}. It may need no recovery.",
-            "delete its pods anyway");
+        var text = $"{NodeLoss.DescribeError(cluster, world)}. It may need no recovery.";
+        return [new("Majority not lost", cluster.Name, text, "delete its pods anyway")];
     }
 }

@@ -32,8 +32,8 @@ public sealed class PlanTests
     {
         var world = SilentA with { Clusters = [SilentA.Clusters[0], Node("b") with { Rec = Cluster("b", "Upgrade").Rec }] };
 
-        Assert.Equal("b", BreakRisks.LastCluster(["b"], world)?.Cluster);
-        Assert.Null(BreakRisks.LastCluster(["a"], world));
+        Assert.Equal("b", Assert.Single(BreakRisks.LastCluster(["b"], world)).Cluster);
+        Assert.Empty(BreakRisks.LastCluster(["a"], world));
     }
 
     [Fact]
