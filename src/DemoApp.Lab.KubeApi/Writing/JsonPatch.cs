@@ -1,15 +1,14 @@
+using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using DemoApp.Lab.KubeApi.Http;
 using DemoApp.Lab.KubeApi.Store;
-using Microsoft.AspNetCore.JsonPatch.SystemTextJson;
-using Microsoft.AspNetCore.JsonPatch.SystemTextJson.Exceptions;
 
 namespace DemoApp.Lab.KubeApi.Writing;
 
 /// <summary>
-/// Applies a JSON patch (RFC 6902) with ASP.NET Core's library. That has no path for the whole document, so the object is patched as a
-/// field of a holder. Its <c>copy</c> fails for a string or a number, and its <c>test</c> for null and "", so both read with a move.
+/// Applies a JSON patch as kube-apiserver 1.34 does. That is more lenient than RFC 6902, and so than .NET's library: a field that a map
+/// lacks reads as null and can be replaced, and a negative index counts from the end of its list.
 /// </summary>
 internal static class JsonPatch
 {
@@ -18,64 +17,107 @@ internal static class JsonPatch
     /// <exception cref="ApiError">422 when a test or a path fails.</exception>
     public static JsonObject Apply(JsonObject target, JsonArray operations)
     {
-        var holder = new JsonObject { ["root"] = target.DeepClone() };
+        var document = (JsonObject)target.DeepClone();
         var copied = 0;
-        foreach (var operation in operations.OfType<JsonObject>())
+        foreach (var operation in operations)
         {
-            var (op, path) = (operation["op"].AsText(), ToPath(operation["path"]));
-            switch (op)
+            var (path, from, value) = (operation?["path"].AsText(), operation?["from"].AsText(), operation?["value"]?.DeepClone());
+            switch (operation?["op"].AsText())
             {
-                case "add" or "remove" or "replace":
-                    Run(holder, op, path, value: operation["value"]?.DeepClone());
+                case "add":
+                    Place.Find(document, path).Add(value);
+                    break;
+                case "remove":
+                    Place.Find(document, path).Remove();
+                    break;
+                case "replace" when path is "":
+                    document = value as JsonObject ?? throw Rejected();
+                    break;
+                case "replace":
+                    Place.Find(document, path).Replace(value);
                     break;
                 case "move":
-                    Run(holder, op, path, from: ToPath(operation["from"]));
+                    var moved = Place.Find(document, from).Remove();
+                    Place.Find(document, path).Add(moved);
                     break;
                 case "copy":
                     // Each copy can double the object, so all of them together get the limit of a body.
-                    var copy = Read(holder, ToPath(operation["from"]));
-                    copied += copy?.ToJsonString().Length ?? 0;
-                    Run(holder, "add", path, value: copied <= Body.Largest ? copy : throw Rejected());
+                    var original = Place.Find(document, from).Read();
+                    copied += original?.ToJsonString(Options).Length ?? 0;
+                    Place.Find(document, path).Add(copied <= Body.Largest ? original?.DeepClone() : throw Rejected());
                     break;
-                case "test" when JsonNode.DeepEquals(Read(holder, path), operation["value"]):
+                case "test" when JsonNode.DeepEquals(path is "" ? document : Place.Find(document, path).Read(), value):
                     break;
                 default:
                     throw Rejected();
             }
         }
-        return holder["root"]?.DeepClone() as JsonObject ?? throw Rejected();
+        return document;
     }
 
     public static ApiError Rejected() => new(422, "Invalid", "the server rejected our request due to an error in our request", []);
 
-    /// <summary>The library skips an empty segment, so it would take <c>/metadata/labels/</c> for all labels.</summary>
-    private static string ToPath(JsonNode? pointer) =>
-        pointer.AsText()?.Split('/') is ["", .. var segments] && !segments.Contains("") ? $"/root{pointer.AsText()}" : throw Rejected();
-
-    private static JsonNode? Read(JsonObject holder, string path)
+    /// <summary>A field of a map or an element of a list, which need not exist.</summary>
+    /// <param name="Depth">The number of maps and lists around it.</param>
+    private sealed record Place(JsonNode Parent, string Key, int Depth)
     {
-        Run(holder, "move", "/read", from: path);
-        var value = holder["read"]?.DeepClone();
-        Run(holder, "move", path, from: "/read");
-        return value;
-    }
-
-    private static void Run(JsonObject holder, string op, string path, string? from = null, JsonNode? value = null)
-    {
-        // The library takes "-" for an array's last element, but it names the place after that one.
-        var mustExist = op == "add" ? "" : from ?? path;
-        if (mustExist.EndsWith("/-", StringComparison.Ordinal))
+        /// <summary>As in Kubernetes, whatever precedes the first slash is ignored.</summary>
+        public static Place Find(JsonObject document, string? pointer)
         {
-            throw Rejected();
+            Place? place = null;
+            foreach (var segment in pointer?.Split('/').Skip(1) ?? [])
+            {
+                var parent = place is null ? document : place.Read();
+                var key = segment.Replace("~1", "/", StringComparison.Ordinal).Replace("~0", "~", StringComparison.Ordinal);
+                place = parent is JsonObject or JsonArray ? new(parent, key, (place?.Depth ?? 0) + 1) : throw Rejected();
+            }
+            return place ?? throw Rejected();
         }
 
-        try
+        public JsonNode? Read() => Parent is JsonArray list ? list[ToIndex(list.Count)] : Parent[Key];
+
+        public void Add(JsonNode? value)
         {
-            new JsonPatchDocument([new(op, path, from, value)], Options).ApplyTo(holder);
+            if (Parent is JsonArray list)
+            {
+                list.Insert(Key == "-" ? list.Count : ToIndex(list.Count + 1), CheckDepth(value));
+                return;
+            }
+            Replace(value);
         }
-        catch (Exception e) when (e is JsonPatchException or JsonException)
+
+        public void Replace(JsonNode? value)
         {
-            throw Rejected();
+            if (Parent is JsonArray list)
+            {
+                list[ToIndex(list.Count)] = CheckDepth(value);
+                return;
+            }
+            Parent[Key] = CheckDepth(value);
         }
+
+        public JsonNode? Remove()
+        {
+            var value = Read();
+            if (Parent is JsonArray list)
+            {
+                list.RemoveAt(ToIndex(list.Count));
+                return value;
+            }
+            return Parent.AsObject().Remove(Key) ? value : throw Rejected();
+        }
+
+        private int ToIndex(int count)
+        {
+            var isNumber = int.TryParse(Key, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var index);
+            if (!isNumber || index < -count || index >= count)
+            {
+                throw Rejected();
+            }
+            return index < 0 ? index + count : index;
+        }
+
+        /// <summary>Each operation can nest the object further, until a walk through it would overflow the stack.</summary>
+        private JsonNode? CheckDepth(JsonNode? value) => JsonText.IsDeeperThan(JsonText.Deepest - Depth, value) ? throw Rejected() : value;
     }
 }

@@ -50,7 +50,7 @@ internal sealed record PatchRequest(string MediaType, JsonNode Content)
         }
         return (media, content) switch
         {
-            ("application/json-patch+json", JsonArray) => new(media, content!),
+            ("application/json-patch+json", JsonArray operations) => new(media, CheckOperations(operations)),
             ("application/json-patch+json", _) => throw ApiError.BadRequest(
                 "error decoding patch: json: cannot unmarshal object into Go value of type []handlers.jsonPatchOp"),
             (_, JsonObject) => new(media, content!),
@@ -74,6 +74,23 @@ internal sealed record PatchRequest(string MediaType, JsonNode Content)
     /// <summary>What a refusal shows of the patch: the object that it made, or itself where fields are merged one by one.</summary>
     public string Shown(JsonObject before) =>
         MediaType == StrategicType ? GoValue.Format(Content) : Apply((JsonObject)before.DeepClone()).ToText();
+
+    private static JsonArray CheckOperations(JsonArray operations)
+    {
+        if (operations.FirstOrDefault(operation => operation is not (null or JsonObject)) is not { } wrong)
+        {
+            return operations;
+        }
+
+        var kind = wrong.GetValueKind() switch
+        {
+            JsonValueKind.Array => "array",
+            JsonValueKind.String => "string",
+            JsonValueKind.Number => "number",
+            _ => "bool",
+        };
+        throw ApiError.BadRequest($"error decoding patch: json: cannot unmarshal {kind} into Go value of type handlers.jsonPatchOp");
+    }
 
     /// <summary>Such a patch is merged into the fields of the object, and what it says of version and kind is not read.</summary>
     private static JsonObject Merge(JsonObject target, JsonObject patch)

@@ -8,40 +8,52 @@ namespace DemoApp.Lab.Tests.KubeApi.Writing;
 
 public sealed class JsonPatchTests
 {
-    private const string Document = """{"map":{"a/b":"","n":null},"list":[{"k":1},"s"]}""";
+    private const string Document = """{"spec":{"map":{"a/b":"","n":null},"list":[{"k":1},"s"]}}""";
 
-    [Theory]
-    [InlineData("""{"op":"add","path":"/list/-","value":[2]}""", """{"map":{"a/b":"","n":null},"list":[{"k":1},"s",[2]]}""")]
-    [InlineData("""{"op":"replace","path":"/list/0/k","value":null}""", """{"map":{"a/b":"","n":null},"list":[{"k":null},"s"]}""")]
-    [InlineData("""{"op":"remove","path":"/map/a~1b"}""", """{"map":{"n":null},"list":[{"k":1},"s"]}""")]
-    [InlineData("""{"op":"move","from":"/list/0","path":"/list/-"}""", """{"map":{"a/b":"","n":null},"list":["s",{"k":1}]}""")]
-    [InlineData("""{"op":"copy","from":"/list/1","path":"/map/n"}""", """{"map":{"a/b":"","n":"s"},"list":[{"k":1},"s"]}""")]
-    [InlineData("""{"op":"replace","path":"","value":{"new":1}}""", """{"new":1}""")]
-    [InlineData("""{"op":"test","path":"/map/a~1b","value":""}""", Document)]
-    [InlineData("""{"op":"test","path":"/map/n","value":null}""", Document)]
-    [InlineData("""{"op":"test","path":"/list/0","value":{"k":1}}""", Document)]
-    public void Operation_ThatCanBeDone_GivesItsResult(string operation, string expected)
+    /// <summary>The file has the answers of kube-apiserver 1.34.3, for a custom resource without a schema that has the same spec.</summary>
+    [Fact]
+    public void Patch_OfEachRecording_GivesWhatKubernetesGave()
     {
-        var patched = Apply(operation);
+        var recordings = File.ReadAllLines(Path.Combine(Checkout.Root, "tests", "golden", "json-patch.jsonl"));
 
-        Assert.True(JsonNode.DeepEquals(JsonNode.Parse(expected), patched), patched.ToJsonString());
+        Assert.NotEmpty(recordings);
+        Assert.All(recordings.Select(line => JsonNode.Parse(line)!), recorded =>
+        {
+            var answer = Answer(recorded["patch"]!.ToJsonString());
+            Assert.True(JsonNode.DeepEquals(recorded, answer), answer.ToJsonString());
+        });
     }
 
-    [Theory]
-    [InlineData("""{"op":"remove","path":"/map/"}""")]
-    [InlineData("""{"op":"remove","path":"/list/-"}""")]
-    [InlineData("""{"op":"remove","path":""}""")]
-    [InlineData("""{"op":"remove","path":"/Map"}""")]
-    [InlineData("""{"op":"add","path":"map","value":1}""")]
-    [InlineData("""{"op":"add","path":"/list/3","value":1}""")]
-    [InlineData("""{"op":"add","path":"/list/1/Parent","value":1}""")]
-    [InlineData("""{"op":"add","path":"/map/~2","value":1}""")]
-    [InlineData("""{"op":"replace","path":"/map/missing","value":1}""")]
-    [InlineData("""{"op":"move","from":"/map","path":"/map/inner"}""")]
-    [InlineData("""{"op":"test","path":"/list/0/k","value":"1"}""")]
-    public void Operation_ThatCannotBeDone_IsRefused(string operation) =>
-        Assert.Equal(JsonPatch.Rejected().Message, Assert.Throws<ApiError>(() => Apply(operation)).Message);
+    [Fact]
+    public void Replace_OfTheWholeDocument_GivesTheNewOne() =>
+        Assert.Equal("""{"new":1}""", Apply("""[{"op":"replace","path":"","value":{"new":1}}]""").ToJsonString());
 
-    private static JsonObject Apply(string operation) =>
-        JsonPatch.Apply(JsonText.Parse(Document)!.AsObject(), JsonText.Parse($"[{operation}]")!.AsArray());
+    [Fact]
+    public void Replace_OfTheWholeDocumentByANumber_IsRefused() =>
+        Assert.Equal(422, Assert.Throws<ApiError>(() => Apply("""[{"op":"replace","path":"","value":7}]""")).Code);
+
+    [Fact]
+    public void Moves_ThatNestEverDeeper_AreRefused()
+    {
+        const string Wrap = """
+            {"op":"add","path":"/new","value":{}},{"op":"move","from":"/spec","path":"/new/in"},{"op":"move","from":"/new","path":"/spec"}
+            """;
+
+        Assert.Equal(422, Assert.Throws<ApiError>(() => Apply($"[{string.Join(',', Enumerable.Repeat(Wrap, 600))}]")).Code);
+    }
+
+    private static JsonObject Answer(string patch)
+    {
+        try
+        {
+            return new() { ["patch"] = JsonNode.Parse(patch), ["status"] = 200, ["spec"] = Apply(patch)["spec"]?.DeepClone() };
+        }
+        catch (ApiError error)
+        {
+            return new() { ["patch"] = JsonNode.Parse(patch), ["status"] = error.Code };
+        }
+    }
+
+    private static JsonObject Apply(string patch) =>
+        JsonPatch.Apply(JsonText.Parse(Document)!.AsObject(), JsonText.Parse(patch)!.AsArray());
 }
