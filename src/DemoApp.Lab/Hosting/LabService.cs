@@ -93,6 +93,11 @@ internal sealed partial class LabService(
         {
             failure.StopProgram(e);
         }
+        catch (Exception e) when (e is not OperationCanceledException)
+        {
+            // The host waits only so long for a start that it has cancelled, and then disposes what that start still uses.
+            Log.Interrupted(logger, e.Message);
+        }
     }
 
     private static partial class Log
@@ -105,6 +110,9 @@ internal sealed partial class LabService(
 
         [LoggerMessage(Level = LogLevel.Warning, Message = "Lab: the clusters are not ready after {Seconds} s. The lab keeps trying")]
         public static partial void NotReady(ILogger logger, double seconds);
+
+        [LoggerMessage(Level = LogLevel.Debug, Message = "Lab: the start was interrupted: {Error}")]
+        public static partial void Interrupted(ILogger logger, string error);
 
         [LoggerMessage(Level = LogLevel.Error, Message = "Lab: {Damage}")]
         public static partial void Damaged(ILogger logger, string damage);

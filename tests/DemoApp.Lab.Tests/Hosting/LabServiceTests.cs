@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using DemoApp.Lab.Controllers.Pods.Nodes;
 using DemoApp.Lab.Hosting;
 using DemoApp.Lab.Hosting.Data;
 using DemoApp.Lab.Tests.Database;
@@ -151,6 +152,28 @@ public sealed class LabServiceTests : IDisposable
 
     [Fact]
     [CiTier]
+    public async Task Host_ThatStopsWaitingForTheControllersStart_EndsWithoutAnError()
+    {
+        var builder = Builder();
+        using var loggers = new HoldingLoggers(log, typeof(NodeHeartbeat).FullName!);
+        builder.Services.AddSingleton<ILoggerFactory>(loggers);
+        builder.AddLab();
+        using var host = builder.Build();
+        var start = host.StartAsync(Ct);
+        await loggers.Reached.Task.WaitAsync(Until.Timeout, Ct);
+        var lab = host.Services.GetServices<IHostedService>().OfType<LabService>().Single();
+
+        host.Services.GetRequiredService<IHostApplicationLifetime>().StopApplication();
+        await start;
+        await host.StopAsync(new CancellationToken(canceled: true));
+        loggers.Released.SetResult();
+
+        await lab.ExecuteTask!.WaitAsync(Until.Timeout, Ct);
+        Assert.Empty(log.With(nameof(ObjectDisposedException)));
+    }
+
+    [Fact]
+    [CiTier]
     public async Task ControlPlanes_ThatThrowUnexpectedly_StopTheHostWithAReason()
     {
         var builder = Builder();
@@ -206,6 +229,30 @@ public sealed class LabServiceTests : IDisposable
         }
 
         public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    }
+
+    /// <summary>Holds the thread that creates the logger of one category, as a busy machine may hold it.</summary>
+    private sealed class HoldingLoggers(ILogger log, string category) : ILoggerFactory
+    {
+        public TaskCompletionSource Reached { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public TaskCompletionSource Released { get; } = new();
+
+        public ILogger CreateLogger(string categoryName)
+        {
+            if (categoryName == category)
+            {
+                Reached.TrySetResult();
+                Released.Task.Wait();
+            }
+            return log;
+        }
+
+        public void AddProvider(ILoggerProvider provider)
+        {
+        }
+
+        public void Dispose() => Released.TrySetResult();
     }
 
     private sealed class ThrowingClock : TimeProvider
