@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using DemoApp.EndToEnd.Running;
@@ -106,7 +107,9 @@ public abstract class StoredDataTests(
         Assert.Equal(["20 mug", "1 lamp"], shop["cart"]!["lines"]!.AsArray().Select(line => $"{line!["quantity"]} {line["product"]}"));
         Assert.Equal(order, $"{Assert.Single(shop["orders"]!.AsArray())!["number"]}");
         Assert.Equal(0, (int)shop["writes"]!["notHere"]!);
-        Assert.True((int)shop["writes"]!["here"]! >= 24, $"{shop}");
+        // An unsigned cookie claims no writes, so only the database shows that their marks are still there.
+        var marks = await Program.RedisAsync(0, "ZCARD", $"shop:writes:{{shop:cart:{cookies.Split('=', ';')[1]}}}:demo-clustera");
+        Assert.InRange(int.Parse(marks.Succeeded().Output, CultureInfo.InvariantCulture), 25, 30);
     }
 
     private Task<JsonNode> ReportAsync() => JsonAsync($"/api/v1/reports/{reportId}");
