@@ -15,13 +15,13 @@ using DemoApp.Features.Shop;
 using DemoApp.Features.Stage;
 using DemoApp.Features.Strategies;
 using DemoApp.Features.Talk;
+using DemoApp.Features.Workshop;
 using DemoApp.Kubernetes;
 using DemoApp.Platform.Assets;
 using DemoApp.Platform.Draining;
 using DemoApp.Platform.Edge;
 using DemoApp.Platform.Errors;
 using DemoApp.Platform.Loopback;
-using DemoApp.Platform.Targets;
 using DemoApp.Redis;
 
 // Code that runs for the first time, such as a report's, holds its thread while it is compiled. With the default of one thread for each
@@ -69,12 +69,13 @@ internal partial class Program
         builder.Services.AddTalk<LessonMeter>();
         builder.Services.AddStrategies();
         builder.Services.AddStage(builder.Configuration);
-        WorkshopOptions.AddTo(builder.Services, builder.Configuration);
+        builder.Services.AddWorkshop(builder.Configuration);
         builder.Services.AddLive();
         builder.Services.AddTimeline(builder.Configuration, builder.Environment.ContentRootPath);
         builder.Services.AddAuth(builder.Configuration);
         builder.Services.AddMcpTools();
         builder.Services.AddDrain(builder.Configuration);
+        builder.Services.AddHostedService<ProgressFollower>();
         builder.Services.AddHosting();
         builder.AddTelemetry();
         builder.ValidateSettings(willListen: !start.IsCheck, isRoom: start.Room);
@@ -94,6 +95,7 @@ internal partial class Program
         app.MapOperations();
         app.MapTalk();
         app.MapDrill();
+        app.MapWorkshop();
         app.MapStrategies();
         app.MapTimeline();
         app.MapMcpTools();

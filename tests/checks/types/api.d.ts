@@ -33,6 +33,7 @@ export type Offer = Received<Schemas["LessonOffer"]>;
 export type Operation = Received<Schemas["OperationView"]>;
 export type Outage = Received<Schemas["OutageStatus"]>;
 export type Plan = Received<Schemas["OperationPlan"]>;
+export type Progress = Received<Schemas["ProgressView"]>;
 export type Refresh = Received<Schemas["Refresh"]>;
 export type Report = Received<Schemas["Report"]>;
 export type Round = Received<Schemas["FindingsView"]>;
@@ -60,7 +61,7 @@ export type Since = (iso: string | null | undefined) => number | null;
 
 export type Subscribe = (handlers: {
   onSnapshot(feed: Feed): void;
-  onChange(message: Received<Schemas["ClusterMessage" | "OperationMessage" | "StopMessage"]>, feed: Feed): void;
+  onChange(message: Received<Schemas["ClusterMessage" | "OperationMessage" | "StopMessage" | "ProgressMessage"]>, feed: Feed): void;
   onStatus(status: { link: "connecting" | "live" | "reconnecting" | "stale"; transport: string; ageMs: number | null }): void;
 }) => { readonly feed: Feed; now(): number | null; since: Since };
 

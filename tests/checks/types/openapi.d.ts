@@ -464,6 +464,38 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/progress": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["getProgress"];
+        put?: never;
+        post?: never;
+        delete: operations["deleteProgress"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/progress/drills/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["getProgressDrillsById"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/report": {
         parameters: {
             query?: never;
@@ -1268,6 +1300,11 @@ export interface components {
             total: number;
         };
         OrderState: "Placed" | "Cancelled" | "Missing";
+        OutageBand: {
+            from: number;
+            state: string;
+            to: number;
+        };
         OutagePhase: "Healthy" | "Prepared" | "Breaking" | "Watching" | "FailingOver" | "Repairing" | "Repaired" | "Recovered" | "Resetting" | "Closed";
         OutageStatus: {
             act: string;
@@ -1346,6 +1383,25 @@ export interface components {
             name: string;
             price: number;
         };
+        ProgressMessage: {
+            at: string;
+            kind: "progress";
+            progress: components["schemas"]["ProgressView"];
+            sequence: number;
+        };
+        ProgressView: {
+            at: string;
+            drills: components["schemas"]["TeamDrillView"][];
+            isDrilling: boolean;
+            isWaiting: boolean;
+            outage?: (components["schemas"]["TeamOutageView"] | (never | null)) | null;
+            shopStatus?: number | null;
+            since: string;
+            step: components["schemas"]["TeamStep"];
+            steps: components["schemas"]["TeamStepView"][];
+            stepTitle: string;
+            team: string;
+        };
         RecordedFacts: {
             arePodsVisible: boolean;
             database: components["schemas"]["TestdbStatus"];
@@ -1357,6 +1413,7 @@ export interface components {
             isCurrent: boolean;
             isFederated: boolean;
             isListed: boolean;
+            isStarting?: boolean;
             isTunnelBroken?: boolean;
             nodes: number;
             pods: components["schemas"]["RecordedPod"][];
@@ -1580,6 +1637,7 @@ export interface components {
             mode: string;
             operations: components["schemas"]["OperationView"][];
             outage: components["schemas"]["OutageStatus"];
+            progress?: (components["schemas"]["ProgressView"] | (never | null)) | null;
             sequence: number;
             stop?: (components["schemas"]["OperationStop"] | (never | null)) | null;
         };
@@ -1676,6 +1734,14 @@ export interface components {
             columns: string[];
             rows: string[][];
         };
+        TeamDrillView: {
+            hints: number;
+            id: string;
+            incident: number;
+            outcome: string;
+            seconds: number;
+            title: string;
+        };
         TeamFinding: {
             at: string;
             cluster: string;
@@ -1683,6 +1749,22 @@ export interface components {
             team: string;
             text: string;
             verdict: string;
+        };
+        TeamOutageStatus: "running" | "repaired" | "abandoned";
+        TeamOutageView: {
+            bands: components["schemas"]["OutageBand"][];
+            beganAt: string;
+            cluster: string;
+            downtimeSeconds?: number | null;
+            report?: string | null;
+            status: components["schemas"]["TeamOutageStatus"];
+            withoutKubectl: components["schemas"]["TeamStep"][];
+        };
+        TeamStep: "connect" | "stake" | "break" | "watch" | "failOver" | "repair" | "reset" | "firstDrill" | "secondDrill" | "done";
+        TeamStepView: {
+            id: components["schemas"]["TeamStep"];
+            isDone: boolean;
+            title: string;
         };
         TestdbStatus: "Unknown" | "Serving" | "Refused" | "Silent";
         TimeLimitStatus: "waiting" | "started" | "not needed";
@@ -2724,7 +2806,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "text/event-stream": components["schemas"]["SnapshotMessage"] | components["schemas"]["ClusterMessage"] | components["schemas"]["OperationMessage"] | components["schemas"]["StopMessage"] | components["schemas"]["HeartbeatMessage"];
+                    "text/event-stream": components["schemas"]["SnapshotMessage"] | components["schemas"]["ClusterMessage"] | components["schemas"]["OperationMessage"] | components["schemas"]["StopMessage"] | components["schemas"]["HeartbeatMessage"] | components["schemas"]["ProgressMessage"];
                 };
             };
             400: {
@@ -3831,6 +3913,135 @@ export interface operations {
                 };
             };
             503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+        };
+    };
+    getProgress: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ProgressView"];
+                };
+            };
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+        };
+    };
+    deleteProgress: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+        };
+    };
+    getProgressDrillsById: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Debrief"];
+                };
+            };
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            429: {
                 headers: {
                     [name: string]: unknown;
                 };

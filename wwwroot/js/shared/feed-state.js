@@ -14,6 +14,7 @@ export const emptyFeed = Object.freeze({
   causeHidden: false,   // operations and faults are hidden from this browser
   causes: Object.freeze([]),  // the causes that a finding can name
   stop: null,           // the emergency stop { since, by, reason, kept }
+  progress: null,       // where a team is in the handout
 });
 
 const OPERATIONS_KEPT = 20;
@@ -21,8 +22,8 @@ const OPERATIONS_KEPT = 20;
 const isKept = (operation, index) => index < OPERATIONS_KEPT || operation.lesson;
 
 /**
- * change is what the message meant: "snapshot", "cluster", "operation", "stop", "heartbeat", "ignored" (seen before, or not ours to read)
- * or "gap" (something between was lost: ask for a fresh snapshot; the feed is unchanged).
+ * change is what the message meant: "snapshot", "cluster", "operation", "stop", "progress", "heartbeat", "ignored" (seen before, or not ours
+ * to read) or "gap" (something between was lost: ask for a fresh snapshot; the feed is unchanged).
  */
 export function reduce(feed, message) {
   switch (message?.kind) {
@@ -36,6 +37,8 @@ export function reduce(feed, message) {
       return next(feed, message, () => ({ operations: withOperation(feed.operations, message.operation) }));
     case "stop":
       return next(feed, message, () => ({ stop: message.stop ?? null }));
+    case "progress":
+      return next(feed, message, () => ({ progress: message.progress }));
     default:
       // A newer application may say more than this page understands; its sequence still counts.
       return typeof message?.sequence === "number" && feed.sequence !== null
@@ -57,6 +60,7 @@ function fromSnapshot(message) {
     clusters: message.clusters ?? [],
     operations: (message.operations ?? []).filter(isKept),
     stop: message.stop ?? null,
+    progress: message.progress ?? null,
     outage: message.outage ?? null,
     causes: message.causes ?? [],
     hiddenMode: message.hiddenMode === true,

@@ -62,7 +62,7 @@ export function subscribe({ onSnapshot, onChange, onStatus }) {
     if (message.kind === "heartbeat" || clock.now() === null) clock.heard(message.at);
     reloadIfUpgraded(feed.assetVersion);
     if (result.change === "snapshot") onSnapshot(feed);
-    else if (result.change === "cluster" || result.change === "operation" || result.change === "stop") onChange(message, feed);
+    else if (["cluster", "operation", "stop", "progress"].includes(result.change)) onChange(message, feed);
     if (lastLink !== "live") report();
     returnToHub();
   }

@@ -10,7 +10,7 @@ internal sealed class LiveDocumentFilter : IDocumentFilter
     private static readonly (string Kind, Type Type)[] Messages =
     [
         ("snapshot", typeof(SnapshotMessage)), ("cluster", typeof(ClusterMessage)), ("operation", typeof(OperationMessage)),
-        ("stop", typeof(StopMessage)), ("heartbeat", typeof(HeartbeatMessage)),
+        ("stop", typeof(StopMessage)), ("heartbeat", typeof(HeartbeatMessage)), ("progress", typeof(ProgressMessage)),
     ];
 
     public void Apply(OpenApiDocument swaggerDoc, DocumentFilterContext context)

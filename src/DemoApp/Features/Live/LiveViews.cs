@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Drill;
 using DemoApp.Features.Operations.Api;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Talk.Guidance;
+using DemoApp.Features.Workshop;
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Federation;
 using DemoApp.Platform.Errors;
@@ -132,6 +134,10 @@ internal sealed record SnapshotMessage(
     /// <summary>The version of the scripts and style sheets. A page that was loaded with another one reloads itself.</summary>
     public string AssetVersion { get; init; } = "";
 
+    /// <summary>Where the lab's team is in the handout. It is absent in a lab that is no team's.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ProgressView? Progress { get; init; }
+
     public SnapshotMessage WithoutCause()
     {
         ImmutableArray<ClusterView> clusters = [.. Clusters.Select(cluster => cluster.WithoutCause())];
@@ -158,6 +164,13 @@ internal sealed record OperationMessage(string Kind, long Sequence, DateTimeOffs
 /// <param name="At">When the change was observed.</param>
 /// <param name="Stop">The emergency stop. Null if it was lifted.</param>
 internal sealed record StopMessage(string Kind, long Sequence, DateTimeOffset At, OperationStop? Stop);
+
+/// <summary>Only a team's lab sends it.</summary>
+/// <param name="Kind">It is always progress.</param>
+/// <param name="Sequence">Grows by one with each change.</param>
+/// <param name="At">When the change was observed.</param>
+/// <param name="Progress">Where the team is in the handout.</param>
+internal sealed record ProgressMessage(string Kind, long Sequence, DateTimeOffset At, ProgressView Progress);
 
 /// <summary>
 /// Is sent every second, so that a client can tell that its connection is alive and how old its data is. It does not increase the

@@ -1,0 +1,64 @@
+using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using DemoApp.Features.Drill;
+
+namespace DemoApp.Features.Workshop;
+
+/// <summary>What a team has done, as progress.json stores it.</summary>
+internal sealed record ProgressRecord(TeamStep Step, DateTimeOffset Since)
+{
+    public const int NewestFormat = 1;
+
+    public int Format { get; } = NewestFormat;
+
+    /// <summary>Drills that began earlier were another class's.</summary>
+    public DateTimeOffset? ForgottenAt { get; init; }
+
+    public bool HasConnected { get; init; }
+
+    public bool HasCart { get; init; }
+
+    /// <summary>Whether the handout's key was there too.</summary>
+    public bool HasStake { get; init; }
+
+    public bool IsDrilling { get; init; }
+
+    /// <summary>The outage that goes on, or else the last one.</summary>
+    public OutageRecord? Outage { get; init; }
+
+    /// <summary>The last repaired outage before <see cref="Outage"/>.</summary>
+    public OutageRecord? EarlierOutage { get; init; }
+
+    public ImmutableArray<EndedDrill> Drills { get; init; } = [];
+
+    [JsonIgnore]
+    public int? ShopStatus { get; init; }
+
+    /// <summary>The outage that counts. Starting over in a second one leaves the first as the result.</summary>
+    [JsonIgnore]
+    public OutageRecord? Result => Outage is { Status: TeamOutageStatus.Abandoned } ? EarlierOutage ?? Outage : Outage;
+}
+
+/// <summary>A cluster recovery that was not part of a drill.</summary>
+internal sealed record OutageRecord(string Cluster, DateTimeOffset BeganAt, TeamOutageStatus Status)
+{
+    public ImmutableArray<TeamStep> Done { get; init; } = [TeamStep.Break];
+
+    public ImmutableArray<TeamStep> WithoutKubectl { get; init; } = [];
+
+    /// <summary>They are copied from the report, which may be deleted to make room for newer ones.</summary>
+    public OutageFigures? Figures { get; init; }
+
+    /// <summary>Whether the figures have stopped changing.</summary>
+    public bool IsMeasured { get; init; }
+
+    public OutageRecord WithDone(TeamStep step) => Done.Contains(step) ? this : this with { Done = Done.Add(step) };
+
+    public OutageRecord WithOperation(TeamStep step) =>
+        WithoutKubectl.Contains(step) ? this : this with { WithoutKubectl = WithoutKubectl.Add(step) };
+}
+
+internal sealed record OutageFigures(string Report, double? DowntimeSeconds, ImmutableArray<OutageBand> Bands);
+
+/// <param name="Id">The id of its operation.</param>
+internal sealed record EndedDrill(string Id, DrillStatus Status, double Seconds, Debrief Debrief);

@@ -1,0 +1,69 @@
+using DemoApp.Platform.Background;
+using DemoApp.Platform.Files;
+
+namespace DemoApp.Features.Workshop;
+
+/// <summary>Stores a team's progress in the lab's data directory, which neither kubectl nor a reset can change.</summary>
+internal sealed partial class ProgressStore
+{
+    private readonly Lock gate = new();
+    private readonly string? team;
+    private readonly TimeProvider time;
+    private readonly ILogger logger;
+    private readonly ErrorBoundary boundary;
+    private readonly RecordFile<ProgressRecord> file;
+    private volatile ProgressRecord record;
+    private bool isSaved;
+
+    /// <param name="team">Null in a lab that is no team's, which has no progress.</param>
+    public ProgressStore(string? team, string folder, TimeProvider time, ILogger logger)
+    {
+        var path = team is null ? null : Path.Combine(folder, "progress.json");
+        (this.team, this.time, this.logger, boundary) = (team, time, logger, new(logger));
+        file = new(path, ProgressRecord.NewestFormat);
+        record = file.Read() ?? new(TeamStep.Connect, time.GetUtcNow());
+        if (file.ReadError is { } error)
+        {
+            Log.NotSaved(logger, $"Cannot read {path}, so the team's progress is not saved until it is removed: {error.Message}");
+        }
+    }
+
+    /// <summary>Is raised under the store's lock, so that the changes keep their order. Handlers must not block.</summary>
+    public event Action<ProgressView>? Changed;
+
+    public ProgressRecord Record => record;
+
+    /// <summary>Null in a lab that is no team's.</summary>
+    public ProgressView? Current => team is null ? null : ProgressView.From(team, record, time.GetUtcNow());
+
+    /// <summary>Also saves an earlier change that the disk has refused.</summary>
+    public void Update(Func<ProgressRecord, ProgressRecord> change)
+    {
+        lock (gate)
+        {
+            var next = change(record);
+            if (next != record)
+            {
+                (record, isSaved) = (next, false);
+                boundary.Notify(Changed, Current!);
+            }
+            if (!isSaved)
+            {
+                isSaved = file.TryWrite(
+                    record, why => Log.NotSaved(logger, $"Cannot save the team's progress, so it may not survive a restart: {why}"));
+            }
+        }
+    }
+
+    public void Forget()
+    {
+        var now = time.GetUtcNow();
+        Update(before => new(TeamStep.Connect, now) { ForgottenAt = now, ShopStatus = before.ShopStatus });
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(Level = LogLevel.Warning, Message = "{Problem}")]
+        public static partial void NotSaved(ILogger logger, string problem);
+    }
+}

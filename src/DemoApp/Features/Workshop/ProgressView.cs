@@ -1,0 +1,106 @@
+using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using DemoApp.Features.Drill;
+using DemoApp.Platform;
+
+namespace DemoApp.Features.Workshop;
+
+/// <summary>Where a team is in the handout, and its results. Nothing in it tells which drill is running.</summary>
+/// <param name="Team">The team's name.</param>
+/// <param name="At">The server's time.</param>
+/// <param name="Step">Where the team is.</param>
+/// <param name="StepTitle">The step's name for people.</param>
+/// <param name="Since">When the team reached the step, or when a drill last began or ended.</param>
+/// <param name="IsWaiting">Whether there is nothing to do, because the pods are starting, or all steps are behind the team.</param>
+/// <param name="IsDrilling">Whether a drill is running.</param>
+/// <param name="Steps">All steps in their order.</param>
+/// <param name="ShopStatus">200, 500 or 504. It is that of a shop that fails, if one does. Null if it is not known.</param>
+/// <param name="Outage">The handout's outage. Null before the break. No drill replaces it.</param>
+/// <param name="Drills">The drills that have ended, the oldest first.</param>
+internal sealed record ProgressView(
+    string Team, DateTimeOffset At, TeamStep Step, string StepTitle, DateTimeOffset Since, bool IsWaiting, bool IsDrilling,
+    ImmutableArray<TeamStepView> Steps, int? ShopStatus, TeamOutageView? Outage, ImmutableArray<TeamDrillView> Drills)
+{
+    public static ProgressView From(string team, ProgressRecord record, DateTimeOffset now)
+    {
+        var steps = Enum.GetValues<TeamStep>().Where(step => step != TeamStep.Done)
+            .Select(step => new TeamStepView(step, step.Title(), IsDone(step, record)));
+        var isWaiting = record is { Step: TeamStep.Watch or TeamStep.Done, IsDrilling: false };
+        var outage = record.Result is { } result ? TeamOutageView.From(result) : null;
+        return new(
+            team, now, record.Step, record.Step.Title(), record.Since, isWaiting, record.IsDrilling, [.. steps], record.ShopStatus, outage,
+            [.. record.Drills.Select(TeamDrillView.From)]);
+    }
+
+    private static bool IsDone(TeamStep step, ProgressRecord record) => step switch
+    {
+        _ when step == record.Step => false,
+        TeamStep.Connect => record.HasConnected,
+        TeamStep.Stake => record.HasStake,
+        TeamStep.FirstDrill => record.Drills.Length >= 1,
+        TeamStep.SecondDrill => record.Drills.Length >= 2,
+        _ => record.Result is { Status: not TeamOutageStatus.Abandoned } outage && outage.Done.Contains(step),
+    };
+}
+
+/// <param name="Id">Which step it is.</param>
+/// <param name="Title">Its name for people.</param>
+/// <param name="IsDone">Whether the lab has shown its effect. A step that was skipped is not done.</param>
+internal sealed record TeamStepView(TeamStep Id, string Title, bool IsDone);
+
+/// <param name="Cluster">The cluster that was broken.</param>
+/// <param name="BeganAt">When its first sign was seen.</param>
+/// <param name="Status">Whether it is over, and how.</param>
+/// <param name="DowntimeSeconds">How long the shop has answered with errors, as in the report. Null until that is measured.</param>
+/// <param name="Bands">How the shop did over time. Time that was not observed has no band.</param>
+/// <param name="Report">The id of its report. Null until there is one.</param>
+/// <param name="WithoutKubectl">The steps that a button or the API did.</param>
+internal sealed record TeamOutageView(
+    string Cluster, DateTimeOffset BeganAt, TeamOutageStatus Status, double? DowntimeSeconds, ImmutableArray<OutageBand> Bands,
+    string? Report, ImmutableArray<TeamStep> WithoutKubectl)
+{
+    public static TeamOutageView From(OutageRecord outage) => new(
+        outage.Cluster, outage.BeganAt, outage.Status, outage.Figures?.DowntimeSeconds, outage.Figures?.Bands ?? [], outage.Figures?.Report,
+        outage.WithoutKubectl);
+}
+
+[JsonConverter(typeof(EnumNameConverter<TeamOutageStatus>))]
+internal enum TeamOutageStatus
+{
+    /// <summary>The database has not served since the break.</summary>
+    [JsonStringEnumMemberName("running")] Running,
+
+    /// <summary>The database serves again.</summary>
+    [JsonStringEnumMemberName("repaired")] Repaired,
+
+    /// <summary>A reset has ended it.</summary>
+    [JsonStringEnumMemberName("abandoned")] Abandoned,
+}
+
+/// <param name="State">It is Serving, Down or Silent.</param>
+/// <param name="From">Its start, in seconds after the break.</param>
+/// <param name="To">Its end, in seconds after the break.</param>
+internal sealed record OutageBand(string State, double From, double To);
+
+/// <param name="Id">The id under which its debrief stays readable.</param>
+/// <param name="Incident">The incident's number.</param>
+/// <param name="Title">The incident's name.</param>
+/// <param name="Outcome">It is repaired, workedAround, damaged, givenUp or failed.</param>
+/// <param name="Seconds">The time on its clock.</param>
+/// <param name="Hints">How many hints were taken.</param>
+internal sealed record TeamDrillView(string Id, int Incident, string Title, string Outcome, double Seconds, int Hints)
+{
+    public static TeamDrillView From(EndedDrill drill)
+    {
+        var debrief = drill.Debrief;
+        return new(drill.Id, debrief.Incident, debrief.Title, debrief.Outcome ?? NameEnd(drill.Status), drill.Seconds, debrief.HintsUsed);
+    }
+
+    /// <summary>A drill that an early release has solved has no outcome in its debrief.</summary>
+    private static string NameEnd(DrillStatus status) => status switch
+    {
+        DrillStatus.Solved => "repaired",
+        DrillStatus.GivenUp => "givenUp",
+        _ => "failed",
+    };
+}

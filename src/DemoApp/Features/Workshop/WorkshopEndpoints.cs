@@ -1,0 +1,64 @@
+using DemoApp.Auth;
+using DemoApp.Features.Drill;
+using DemoApp.Platform.Files;
+using DemoApp.Platform.Targets;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace DemoApp.Features.Workshop;
+
+/// <summary>The API of a team's progress. Composition/ProgressFollower.cs keeps that current.</summary>
+internal static class WorkshopEndpoints
+{
+    public static void AddWorkshop(this IServiceCollection services, IConfiguration configuration)
+    {
+        WorkshopOptions.AddTo(services, configuration);
+        services.AddSingleton(provider =>
+        {
+            var options = provider.GetRequiredService<WorkshopOptions>();
+            var folder = LabFolder.Of(configuration, provider.GetRequiredService<IHostEnvironment>().ContentRootPath);
+            return new ProgressStore(
+                options.IsTeam ? options.Team : null, folder, provider.GetRequiredService<TimeProvider>(),
+                provider.GetRequiredService<ILogger<ProgressStore>>());
+        });
+    }
+
+    public static void MapWorkshop(this IEndpointRouteBuilder app)
+    {
+        var api = app.MapGroup("/api/v1/progress").WithTags("Workshop").ProducesProblem(404);
+        api.MapGet("/", Read).WithSummary("Returns where the lab's team is in the handout, with its outage and its drills.");
+        api.MapGet("/drills/{id}", FindDebrief).WithSummary("Returns the debrief of one of the team's drills.");
+        api.MapDelete("/", Forget).RequireAuthorization(Presenter.Policy).ProducesProblem(401).ProducesProblem(403)
+            .WithSummary("Forgets the team's steps, results and best times, for the next class. It changes no cluster.");
+    }
+
+    private static Results<Ok<ProgressView>, ProblemHttpResult> Read(ProgressStore store, HttpContext http)
+    {
+        http.Response.Headers.CacheControl = "no-store";
+        return store.Current is { } progress ? TypedResults.Ok(progress) : NoTeam();
+    }
+
+    private static Results<Ok<Debrief>, ProblemHttpResult> FindDebrief(string id, ProgressStore store)
+    {
+        if (store.Record.Drills.FirstOrDefault(drill => drill.Id == id) is { } found)
+        {
+            return TypedResults.Ok(found.Debrief);
+        }
+        return TypedResults.Problem(
+            "No drill of this team has ended with that id. GET /api/v1/progress lists them.", statusCode: 404, title: "No such drill");
+    }
+
+    private static Results<Ok<ProgressView>, ProblemHttpResult> Forget(ProgressStore store, DrillStore drills)
+    {
+        if (store.Current is null)
+        {
+            return NoTeam();
+        }
+
+        store.Forget();
+        drills.Forget();
+        return TypedResults.Ok(store.Current);
+    }
+
+    private static ProblemHttpResult NoTeam() => TypedResults.Problem(
+        "This lab is no team's, so it has no progress. Start it with --team NAME.", statusCode: 404, title: "No team");
+}

@@ -1,0 +1,72 @@
+using DemoApp.Features.Drill;
+using DemoApp.Features.Workshop;
+using DemoApp.Platform.Files;
+using Microsoft.Extensions.Logging.Abstractions;
+using Xunit;
+
+namespace DemoApp.Tests.Features.Workshop;
+
+public sealed class ProgressStoreTests : IDisposable
+{
+    private static readonly DrillRecord OldDrill = new DrillStore(
+        Path.Combine(ContentRoot.Find(AppContext.BaseDirectory), "tests", "data", "release-27162d0e"), NullLogger.Instance).Last!;
+
+    private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory("demoapp-progress-");
+
+    private string FilePath => Path.Combine(folder.FullName, "progress.json");
+
+    [Fact]
+    public void Drill_OfAnEarlierRelease_IsListed_AlsoAfterARestart()
+    {
+        Open().Update(record => ProgressRules.AddDrill(record, OldDrill));
+
+        var drill = Assert.Single(Open().Current!.Drills);
+        Assert.Equal((3, "repaired", 5.4), (drill.Incident, drill.Outcome, drill.Seconds));
+    }
+
+    [Fact]
+    public void Drill_ThatWasForgotten_DoesNotReturnWithARestart()
+    {
+        var store = Open();
+        store.Update(record => ProgressRules.AddDrill(record, OldDrill with { StartedAt = DateTimeOffset.UnixEpoch }));
+        store.Forget();
+
+        store = Open();
+        store.Update(record => ProgressRules.AddDrill(record, OldDrill with { StartedAt = DateTimeOffset.UnixEpoch }));
+
+        Assert.Empty(store.Current!.Drills);
+    }
+
+    [Fact]
+    public void Update_ThatChangesNothing_IsNotPublished()
+    {
+        var store = Open();
+        List<TeamStep> published = [];
+        store.Changed += progress => published.Add(progress.Step);
+
+        store.Update(record => record with { Step = TeamStep.Break });
+        store.Update(record => record with { Step = TeamStep.Break });
+
+        Assert.Equal([TeamStep.Break], published);
+    }
+
+    [Theory]
+    [InlineData("""{"format":2,"step":"break","since":"2026-03-02T09:00:00Z"}""")]
+    [InlineData("""{"format":1,"step":"break","since":"2026-03-02T09:00:00Z","drills":[null]}""")]
+    [InlineData("""{"format":1,"step":"break","since":"2026-03-02T09:00:00Z","drills":null}""")]
+    [InlineData("""{"format":1,"step":"nap","since":"2026-03-02T09:00:00Z"}""")]
+    [InlineData("{ damaged")]
+    public void File_ThatCannotBeRead_IsLeftUnchanged(string content)
+    {
+        File.WriteAllText(FilePath, content);
+        var store = Open();
+
+        store.Update(record => record with { HasConnected = true });
+
+        Assert.Equal((TeamStep.Connect, content), (store.Current!.Step, File.ReadAllText(FilePath)));
+    }
+
+    public void Dispose() => folder.Delete(recursive: true);
+
+    private ProgressStore Open() => new("team-1", folder.FullName, TimeProvider.System, NullLogger.Instance);
+}
