@@ -1,6 +1,7 @@
 using System.Globalization;
 using DemoApp.Auth.Issuer;
 using DemoApp.Platform.Edge;
+using DemoApp.Platform.Targets;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.AspNetCore.Builder;
@@ -83,9 +84,10 @@ internal static class SignInEndpoints
         }
         if (!right)
         {
-            return SignInPages.SignIn(
-                http, "Wrong passcode. Use the one printed at startup, or the setting Presenter:Passcode.",
-                StatusCodes.Status401Unauthorized);
+            var advice = http.FindTeam() is { } team
+                ? $"Use the one on the sheet of {team}. If that is not your team, open the address on your own sheet."
+                : "Use the one printed at startup, or the setting Presenter:Passcode.";
+            return SignInPages.SignIn(http, $"Wrong passcode. {advice}", StatusCodes.Status401Unauthorized);
         }
         await http.BeginSessionAsync(Presenter.AnyName);
         browsers.Remember(http);
@@ -112,8 +114,9 @@ internal static class SignInEndpoints
     private static IResult Waiting(HttpContext http, TimeSpan wait)
     {
         http.Response.Headers.RetryAfter = Math.Ceiling(wait.TotalSeconds).ToString(CultureInfo.InvariantCulture);
+        var advice = http.FindTeam() is null ? "or use the sign-in link" : "with the passcode on your team's sheet";
         return SignInPages.SignIn(
-            http, $"Too many wrong passcodes. Try again in {Math.Ceiling(wait.TotalSeconds)} seconds, or use the sign-in link.",
+            http, $"Too many wrong passcodes. Try again in {Math.Ceiling(wait.TotalSeconds)} seconds, {advice}.",
             StatusCodes.Status429TooManyRequests);
     }
 }

@@ -63,7 +63,8 @@ function begin(report, isSample) {
 function name(report, site) {
   const title = `${report.sites.some(({ times }) => times.stoppedAt) ? "Outage" : "Run"} in ${site}`;
   setText(part("title"), title);
-  document.title = `REPLAY · ${title} · Quorum Supply`;
+  // In a team's lab, the server has put the team's name first.
+  document.title = `${document.title.slice(0, document.title.lastIndexOf("REPLAY"))}REPLAY · ${title} · Quorum Supply`;
   const cause = `${report.causeLabel}, ${report.by ? `by ${report.by}` : "observed"}`;
   const began = new Date(report.beganAt).toISOString().slice(0, 19).replace("T", " ");
   setText(part("facts"), `${report.mode.toUpperCase()} · ${began} UTC · ${cause}`);

@@ -1,4 +1,5 @@
 using DemoApp.Platform.Assets;
+using DemoApp.Platform.Targets;
 using RazorSlices;
 
 namespace DemoApp.Platform.Html;
@@ -11,6 +12,9 @@ internal abstract class Template : RazorSlice
 
     /// <summary>Every link to a file of wwwroot starts with this, so that browsers cache the file until an upgrade.</summary>
     protected string Assets => Root + HttpContext!.Features.Get<WebAssets>()?.Prefix;
+
+    /// <inheritdoc cref="TeamName.GetTitlePrefix"/>
+    protected string TitlePrefix => HttpContext.GetTitlePrefix();
 }
 
 /// <summary>
@@ -21,6 +25,9 @@ internal abstract class Template<TModel> : RazorSlice<TModel>
 {
     /// <inheritdoc cref="Template.Root"/>
     protected string Root => HttpContext!.Request.PathBase.Value ?? "";
+
+    /// <inheritdoc cref="TeamName.GetTitlePrefix"/>
+    protected string TitlePrefix => HttpContext.GetTitlePrefix();
 
     /// <inheritdoc cref="Template.Assets"/>
     protected string Assets => Root + HttpContext!.Features.Get<WebAssets>()?.Prefix;

@@ -19,7 +19,7 @@ export function createHeader(root) {
       badge.dataset.mode = feed.mode ?? "";
       setText(badge, BADGES[feed.mode] ?? feed.mode);
       badge.title = BADGE_TITLES[feed.mode] ?? "";
-      document.title = titleOf(feed.clusters);
+      document.title = [feed.progress?.team, titleOf(feed.clusters)].filter(Boolean).join(" · ");
     },
     showLink(status) {
       link.dataset.link = status.link;
