@@ -12,4 +12,7 @@ public sealed record AuditEvent(string Kind, JsonObject? Before, JsonObject? Aft
 
     /// <summary>The words of an exec; null for a change.</summary>
     public IReadOnlyList<string>? Command { get; init; }
+
+    /// <summary>The request's User-Agent; empty if it had none.</summary>
+    public string UserAgent { get; init; } = "";
 }

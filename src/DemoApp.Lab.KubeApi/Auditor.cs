@@ -10,7 +10,8 @@ namespace DemoApp.Lab.KubeApi;
 /// </summary>
 internal sealed class Auditor
 {
-    private readonly AsyncLocal<bool> isAudited = new();
+    /// <summary>The User-Agent of the request that is audited; null outside of one.</summary>
+    private readonly AsyncLocal<string?> userAgent = new();
     private readonly ApiCluster cluster;
 
     public Auditor(ApiCluster cluster)
@@ -23,7 +24,7 @@ internal sealed class Auditor
     /// <summary>Audits the rest of the request.</summary>
     public void Begin(HttpRequest request, ApiPath path)
     {
-        isAudited.Value = !request.Headers.ContainsKey(AuditEvent.SkipHeader);
+        userAgent.Value = request.Headers.ContainsKey(AuditEvent.SkipHeader) ? null : request.Headers.UserAgent.ToString();
         if (path.Subresource == "exec" && cluster.Store.Find(path.Type, path.Namespace, path.Name) is { } pod)
         {
             Report(new(path.Type.Kind, pod, pod) { Command = [.. request.Query["command"].OfType<string>()] });
@@ -32,9 +33,9 @@ internal sealed class Auditor
 
     private void Report(AuditEvent audited)
     {
-        if (isAudited.Value)
+        if (userAgent.Value is { } agent)
         {
-            cluster.Options.Audit?.Invoke(audited);
+            cluster.Options.Audit?.Invoke(audited with { UserAgent = agent });
         }
     }
 }

@@ -2,10 +2,12 @@ using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
 using DemoApp.Lab.KubeApi.Access;
+using DemoApp.Lab.KubeApi.Access.Rbac;
 using DemoApp.Lab.KubeApi.Http;
 using DemoApp.Lab.KubeApi.Store;
 using DemoApp.Lab.KubeApi.Types;
 using DemoApp.Lab.KubeApi.Upkeep;
+using DemoApp.Lab.KubeApi.Writing;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
@@ -82,21 +84,44 @@ public sealed class KubeApiServer(KubeApiOptions options, TimeProvider time, ILo
         await DiskErrorRetry.RunAsync(() => housekeeper.Advertise(new(options.Address, Address.Port)), time, ct);
     }
 
-    /// <summary>Returns a copy of every stored object by its path, such as <c>api/v1/nodes/lab-node</c>.</summary>
-    public Dictionary<string, JsonObject> ListObjects()
+    /// <summary>Returns a copy of stored objects by their paths, such as <c>api/v1/nodes/lab-node</c>.</summary>
+    /// <param name="isWanted">Gets each stored object, and must not change it.</param>
+    public Dictionary<string, JsonObject> ListObjects(Func<JsonObject, bool> isWanted)
     {
         var objects = new Dictionary<string, JsonObject>(StringComparer.Ordinal);
         foreach (var type in cluster?.Types.Stored ?? [])
         {
-            var api = type.Group.Length == 0 ? "api" : "apis";
-            foreach (var item in store!.List(type, "").Items)
+            foreach (var item in store!.List(type, "").Items.Where(isWanted))
             {
-                var scope = type.Namespaced ? $"namespaces/{item.Namespace()}/" : "";
-                objects[$"{api}/{type.ApiVersion}/{scope}{type.Plural}/{Uri.EscapeDataString(item.Name())}"] = (JsonObject)item.DeepClone();
+                objects[PathOf(type, item)] = (JsonObject)item.DeepClone();
             }
         }
 
         return objects;
+    }
+
+    /// <summary>Returns the namespaces, roles and bindings that the server creates at its start, by their paths.</summary>
+    public Dictionary<string, JsonObject> ListSeededObjects()
+    {
+        var objects = BootstrapPolicy.List(options).ToDictionary(seeded => PathOf(seeded.Type, seeded.Object), seeded => seeded.Object);
+        foreach (var name in Namespaces.Seeded)
+        {
+            var space = new JsonObject { ["apiVersion"] = "v1", ["kind"] = "Namespace", ["metadata"] = new JsonObject { ["name"] = name } };
+            ApplyDefaults(space);
+            objects.Add(PathOf(BuiltInTypes.Namespaces, space), space);
+        }
+
+        return objects;
+    }
+
+    /// <summary>Fills in what the server would when it creates the object. A custom resource stays as it is.</summary>
+    public void ApplyDefaults(JsonObject manifest)
+    {
+        var (kind, version) = (manifest["kind"].AsText(), manifest["apiVersion"].AsText());
+        if (BuiltInTypes.All.FirstOrDefault(type => type.Kind == kind && type.ApiVersion == version) is { } builtIn)
+        {
+            new Defaults(cluster!).Apply(builtIn, manifest, before: null);
+        }
     }
 
     public async ValueTask DisposeAsync()
@@ -116,5 +141,12 @@ public sealed class KubeApiServer(KubeApiOptions options, TimeProvider time, ILo
         }
         store?.Dispose();
         stopping.Dispose();
+    }
+
+    private static string PathOf(ResourceType type, JsonObject item)
+    {
+        var api = type.Group.Length == 0 ? "api" : "apis";
+        var scope = type.Namespaced ? $"namespaces/{item.Namespace()}/" : "";
+        return $"{api}/{type.ApiVersion}/{scope}{type.Plural}/{Uri.EscapeDataString(item.Name())}";
     }
 }

@@ -10,9 +10,11 @@ internal sealed class Namespaces(ApiCluster cluster, Removal removal)
     private const string Account = "default";
     private const string Authority = "kube-root-ca.crt";
 
+    public static IReadOnlyList<string> Seeded { get; } = ["default", "kube-node-lease", "kube-public", "kube-system"];
+
     public void Seed()
     {
-        foreach (var name in (string[])["default", "kube-node-lease", "kube-public", "kube-system"])
+        foreach (var name in Seeded)
         {
             if (cluster.Store.Find(BuiltInTypes.Namespaces, "", name) is null)
             {

@@ -10,4 +10,7 @@ public sealed record ClientWrite(DateTimeOffset At, string Cluster, string Verb,
 
     /// <summary>The words of an exec.</summary>
     public IReadOnlyList<string> Command { get; init; } = [];
+
+    /// <summary>The request's User-Agent; empty if it had none.</summary>
+    public string UserAgent { get; init; } = "";
 }

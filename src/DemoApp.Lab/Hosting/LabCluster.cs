@@ -1,5 +1,6 @@
 using System.Net;
 using DemoApp.Lab.Controllers;
+using DemoApp.Lab.Controllers.Databases;
 using DemoApp.Lab.Controllers.Federation;
 using DemoApp.Lab.Controllers.Pods;
 using DemoApp.Lab.Hosting.Apis;
@@ -60,6 +61,18 @@ internal sealed class LabCluster : IAsyncDisposable
     /// <summary>Null on an API server that is not the lab's own.</summary>
     public Checkpoint? Checkpoint => (api as OwnApi)?.Checkpoint;
 
+    /// <summary>Null on an API server that is not the lab's own.</summary>
+    public ObjectRestorer? Restorer => (api as OwnApi)?.Restorer;
+
+    /// <summary>Null on an API server that is not the lab's own, and until the controllers have started.</summary>
+    public FirstState? FirstState { get; private set; }
+
+    public bool HasFirstMemoryLimit => node.Host.Memory == node.Host.DefaultMemory;
+
+    public long UsedMemory => node.Database.UsedMemory;
+
+    public bool ExceedsFirstMemoryLimit => UsedMemory > node.Host.DefaultMemory;
+
     /// <inheritdoc cref="LabControllers.TakenOver"/>
     public Task TakenOver => takenOver.Task.Unwrap();
 
@@ -115,6 +128,12 @@ internal sealed class LabCluster : IAsyncDisposable
                 federation == LabFederation.Calico ? known.ApplyAsync(ct) : Task.CompletedTask, controllers.Reaadb.InstallAsync(ct)),
             time, ct);
         containers.Shell = controllers.Shell;
+        if (api is OwnApi own)
+        {
+            var (reaadb, hasCalico) = (controllers.Reaadb, federation == LabFederation.Calico);
+            FirstState = new(context, hasCalico, () => FirstObjects.List(own.Server, context, ListInstalled(reaadb)));
+        }
+
         takenOver.SetResult(controllers.TakenOver);
         controllers.Start();
     }
@@ -122,14 +141,28 @@ internal sealed class LabCluster : IAsyncDisposable
     /// <inheritdoc cref="LabControl.RestoreCheckpointAsync"/>
     public async Task<IEnumerable<string>?> RestoreAsync(string id, CancellationToken ct)
     {
-        var pending = Checkpoint is null ? null : await Checkpoint.RestoreAsync(id, ct);
+        if (Checkpoint?.FindBaseline(id) is not { } baseline)
+        {
+            return null;
+        }
+
+        var differences = baseline.Compare(Restorer!.List());
+        var refused = await ApplyAsync(differences, ct);
+        var pending = differences.Where(difference => difference.Remedy != Remedy.Replace).Union(refused).ToArray();
         if (pending is [] && federation == LabFederation.Calico)
         {
-            // The checkpoint leaves these Secrets alone, because the other clusters' ports may have changed in a restart.
             await known!.ApplyAsync(ct);
         }
 
-        return pending?.Select(path => $"{Name}: {path}");
+        return pending.Select(difference => $"{Name}: {difference.Path}");
+    }
+
+    /// <inheritdoc cref="ObjectRestorer.ApplyAsync(IEnumerable{Difference}, CancellationToken)"/>
+    public async Task<List<Difference>> ApplyAsync(IReadOnlyList<Difference> differences, CancellationToken ct)
+    {
+        var refused = await Restorer!.ApplyAsync(differences, ct);
+        controllers?.RefreshStatuses();
+        return refused;
     }
 
     /// <inheritdoc cref="LabControl.ClearHistoryAsync"/>
@@ -155,6 +188,13 @@ internal sealed class LabCluster : IAsyncDisposable
         await StopControllersAsync();
         await api.DisposeAsync();
     }
+
+    private IEnumerable<(string Collection, object Manifest)> ListInstalled(ReaadbController reaadb) =>
+    [
+        .. new LabObjects(api.Client, KubeconfigFile.Namespace, Name, time, api.Node, federation).List(remotes),
+        .. federation == LabFederation.Calico ? known!.List() : [],
+        .. reaadb.List(),
+    ];
 
     private IPEndPoint? FindPod(string ip, int port) => network.TryResolve(ip, port, out var socket) ? socket : null;
 }

@@ -13,6 +13,9 @@ internal sealed class LabClusters(LabPlan plan, TimeProvider time, ILoggerFactor
     private IReadOnlyList<LabCluster> clusters = [];
     private bool isDisposed;
 
+    /// <inheritdoc cref="LabControl.Written"/>
+    public event Action<ClientWrite>? Written;
+
     /// <summary>Completes when the controllers of every cluster have taken over its pods and its database.</summary>
     public Task Ready => ready.Task.Unwrap();
 
@@ -29,6 +32,11 @@ internal sealed class LabClusters(LabPlan plan, TimeProvider time, ILoggerFactor
     public async Task StartControlPlanesAsync(CancellationToken ct)
     {
         clusters = [.. nodes.All.Select((node, index) => new LabCluster(plan, index, node, nodes.Network, time, loggers))];
+        foreach (var cluster in clusters)
+        {
+            cluster.Audit.Written += write => Written?.Invoke(write);
+        }
+
         // No cluster is changed until all of them are checked and claimed.
         await Task.WhenAll(clusters.Select(cluster => cluster.CheckAsync(ct)));
         await Task.WhenAll(clusters.Select(cluster => cluster.ClaimAsync(ct)));

@@ -34,6 +34,7 @@ internal sealed class LabControllers : IAsyncDisposable
     private readonly bool hasCalico;
     private readonly Informers informers;
     private readonly DatabaseController database;
+    private readonly RecController rec;
     private readonly NodeAgent node;
     private readonly CancellationTokenSource stop = new();
     private Task running = Task.CompletedTask;
@@ -49,6 +50,7 @@ internal sealed class LabControllers : IAsyncDisposable
         informers = new(context.Client, context.Namespace, context.Time, context.Loggers, everywhere: api is OwnApi, remotes, hasCalico);
         mesh = FederationProducts.CreateMesh(federation, context, informers, others);
         database = new(context, informers, host);
+        rec = new(context, informers);
         node = new(context, informers, host, machinery.Pods);
         var files = new FilePrograms(new ContainerFiles(context.Logs, host));
         var rladmin = new Rladmin(context, informers, database, host);
@@ -80,6 +82,13 @@ internal sealed class LabControllers : IAsyncDisposable
         api.StandInAsync(ManageAsync, ScheduleAsync, new EventSweeper(context).RunAsync, stop.Token),
         OperateAsync(stop.Token));
 
+    /// <summary>Has the operator write the statuses that it does not watch, such as that of a REAADB that was created again.</summary>
+    public void RefreshStatuses()
+    {
+        Reaadb.ReportAgain();
+        rec.CheckStatus();
+    }
+
     public async ValueTask DisposeAsync()
     {
         await stop.CancelAsync();
@@ -101,6 +110,6 @@ internal sealed class LabControllers : IAsyncDisposable
     private async Task OperateAsync(CancellationToken ct)
     {
         await new PodReturn(informers.Pods, context.Time).WaitAsync(ct);
-        await Task.WhenAll(new RecController(context, informers).RunAsync(ct), database.RunAsync(ct));
+        await Task.WhenAll(rec.RunAsync(ct), database.RunAsync(ct));
     }
 }

@@ -5,6 +5,7 @@ using DemoApp.Lab.Controllers.Chaos;
 using DemoApp.Lab.Controllers.Databases;
 using DemoApp.Lab.Controllers.Federation;
 using DemoApp.Lab.Controllers.Pods.Nodes;
+using DemoApp.Lab.KubeApi.Http;
 using k8s;
 using k8s.Models;
 
@@ -23,6 +24,7 @@ internal sealed class LabObjects(
     Kubernetes client, string ns, string rec, TimeProvider time, NodeEndpoint? at = null, LabFederation federation = LabFederation.Calico)
 {
     private const string CustomResourceDefinitions = "apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+    private const string ClusterRoles = "apis/rbac.authorization.k8s.io/v1/clusterroles";
     private const string NetworkChaosDefinition = $"{ChaosResource.NetworkPlural}.{ChaosResource.Group}";
     private static readonly TimeSpan EstablishedPoll = TimeSpan.FromMilliseconds(20);
     private static readonly Dictionary<string, string> RecLabels = new()
@@ -31,27 +33,66 @@ internal sealed class LabObjects(
         [LabNames.DisposableLabel] = "true",
     };
 
+    private static readonly (string Name, string File)[] Definitions =
+    [
+        ($"{LabNames.RecPlural}.{LabNames.RecGroup}", "rec-crd.yaml"),
+        ($"{DatabaseResource.Plural}.{LabNames.RecGroup}", "redb-crd.yaml"),
+        ($"{ReaadbController.Plural}.{LabNames.RecGroup}", "reaadb-crd.yaml"),
+        (NetworkChaosDefinition, "network-chaos-crd.yaml"),
+        ($"{ChaosResource.PodPlural}.{ChaosResource.Group}", "pod-chaos-crd.yaml"),
+    ];
+
     private readonly ManifestSender manifests = new(client);
+
+    private Manifest[] Settings =>
+    [
+        Read(ClusterRoles, "rec-view-role.yaml"),
+        Read(ClusterRoles, "rec-edit-role.yaml"),
+        Read($"api/v1/namespaces/{ns}/configmaps", "environment.yaml"),
+        Read($"api/v1/namespaces/{ns}/configmaps", "demoapp-route.yaml"),
+        Read($"api/v1/namespaces/{ns}/secrets", "secret.yaml"),
+    ];
+
+    private Manifest[] Accounts =>
+    [
+        Read($"api/v1/namespaces/{ns}/serviceaccounts", "default-account.yaml"),
+        Read($"api/v1/namespaces/{ns}/serviceaccounts", "account.yaml", ("ACCOUNT", LabNames.OperatorDeployment)),
+        Read($"api/v1/namespaces/{ns}/serviceaccounts", "account.yaml", ("ACCOUNT", rec)),
+    ];
+
+    private Manifest[] Deployments =>
+    [
+        Read($"apis/apps/v1/namespaces/{ns}/deployments", "operator.yaml"),
+        Read($"apis/apps/v1/namespaces/{ns}/deployments", "demoapp.yaml"),
+    ];
+
+    private Manifest Node => Read("api/v1/nodes", "node.yaml");
+
+    private Manifest Namespace => Read("api/v1/namespaces", "namespace.yaml");
+
+    /// <summary>Returns what <see cref="ApplyAsync"/> installs in the lab's own cluster, each with the path of its collection.</summary>
+    public IEnumerable<(string Collection, object Manifest)> List(RemoteClusterApi remotes)
+    {
+        var definitions = Definitions.Concat(FederationProducts.GetDefinitions(federation))
+            .Select(one => Read(CustomResourceDefinitions, one.File, ("GROUP", remotes.Group), ("VERSION", remotes.Version)));
+        Manifest[] files = [Node, Namespace, .. definitions, .. Settings, .. Accounts, .. Deployments];
+        return files.Select(file => (file.Collection, (object)Body.FromYaml(file.Yaml)!))
+            .Append(($"apis/{LabNames.RecGroup}/{LabNames.RecVersion}/namespaces/{ns}/{LabNames.RecPlural}", Rec()));
+    }
 
     /// <returns>How the cluster serves RemoteClusterConfigurations.</returns>
     public async Task<RemoteClusterApi> ApplyAsync(CancellationToken ct)
     {
         await NodeAsync(ct);
-        await CreateAsync("api/v1/namespaces", "namespace.yaml", ct);
+        await CreateAsync(Namespace, ct);
         var remotes = DefineRemotesAsync(ct);
         await Task.WhenAll(
-            DefineAsync($"{LabNames.RecPlural}.{LabNames.RecGroup}", "rec-crd.yaml", ct),
-            DefineAsync($"{DatabaseResource.Plural}.{LabNames.RecGroup}", "redb-crd.yaml", ct),
-            DefineAsync($"{ReaadbController.Plural}.{LabNames.RecGroup}", "reaadb-crd.yaml", ct),
-            DefineAsync(NetworkChaosDefinition, "network-chaos-crd.yaml", ct),
-            DefineAsync($"{ChaosResource.PodPlural}.{ChaosResource.Group}", "pod-chaos-crd.yaml", ct),
-            CreateAsync("apis/rbac.authorization.k8s.io/v1/clusterroles", "rec-view-role.yaml", ct),
-            CreateAsync("apis/rbac.authorization.k8s.io/v1/clusterroles", "rec-edit-role.yaml", ct),
-            CreateAsync($"api/v1/namespaces/{ns}/configmaps", "environment.yaml", ct),
-            CreateAsync($"api/v1/namespaces/{ns}/configmaps", "demoapp-route.yaml", ct),
-            CreateAsync($"api/v1/namespaces/{ns}/secrets", "secret.yaml", ct),
+        [
+            .. Definitions.Select(one => DefineAsync(one.Name, one.File, ct)),
+            .. Settings.Select(manifest => CreateAsync(manifest, ct)),
             WorkloadsAsync(ct),
-            remotes);
+            remotes,
+        ]);
         await client.CustomObjects.CreateNamespacedCustomObjectAsync(
             Rec(), LabNames.RecGroup, LabNames.RecVersion, ns, LabNames.RecPlural, cancellationToken: ct).Unless(HttpStatusCode.Conflict);
         await LabelRecAsync(ct);
@@ -69,12 +110,11 @@ internal sealed class LabObjects(
     /// <summary>Accounts first: admission refuses the pods of a deployment whose account is not there.</summary>
     private async Task WorkloadsAsync(CancellationToken ct)
     {
-        await Task.WhenAll(
-            CreateAsync($"api/v1/namespaces/{ns}/serviceaccounts", "default-account.yaml", ct),
-            CreateAsync($"api/v1/namespaces/{ns}/serviceaccounts", "account.yaml", ct, ("ACCOUNT", LabNames.OperatorDeployment)),
-            CreateAsync($"api/v1/namespaces/{ns}/serviceaccounts", "account.yaml", ct, ("ACCOUNT", rec)));
-        await CreateAsync($"apis/apps/v1/namespaces/{ns}/deployments", "operator.yaml", ct);
-        await CreateAsync($"apis/apps/v1/namespaces/{ns}/deployments", "demoapp.yaml", ct);
+        await Task.WhenAll(Accounts.Select(account => CreateAsync(account, ct)));
+        foreach (var deployment in Deployments)
+        {
+            await CreateAsync(deployment, ct);
+        }
     }
 
     private async Task<RemoteClusterApi> DefineRemotesAsync(CancellationToken ct)
@@ -105,7 +145,7 @@ internal sealed class LabObjects(
 
     private async Task DefineAsync(string name, string file, CancellationToken ct, params (string, string)[] blanks)
     {
-        await CreateAsync(CustomResourceDefinitions, file, ct, blanks);
+        await CreateAsync(Read(CustomResourceDefinitions, file, blanks), ct);
         var path = $"{CustomResourceDefinitions}/{name}";
         JsonNode? installed;
         while (!IsEstablished(installed = await manifests.GetAsync(path, ct)))
@@ -128,15 +168,17 @@ internal sealed class LabObjects(
     private static bool IsEstablished(JsonNode? definition) => (definition?["status"]?["conditions"] as JsonArray ?? [])
         .Any(c => c?["type"]?.GetValue<string>() == "Established" && c["status"]?.GetValue<string>() == "True");
 
-    private Task CreateAsync(string collection, string file, CancellationToken ct, params (string, string)[] blanks) =>
-        manifests.CreateAsync(collection, LabManifests.Text(file, [("REC", rec), ("NAMESPACE", ns), .. blanks]), ct);
+    private Manifest Read(string collection, string file, params (string, string)[] blanks) =>
+        new(collection, LabManifests.Text(file, [("REC", rec), ("NAMESPACE", ns), .. blanks]));
+
+    private Task CreateAsync(Manifest manifest, CancellationToken ct) => manifests.CreateAsync(manifest.Collection, manifest.Yaml, ct);
 
     /// <summary>Beside genuine nodes: with its taint, and without the labels by which clusters give every node their own pods.</summary>
     private Task NodeAsync(CancellationToken ct)
     {
         if (at is not { IsGuest: true })
         {
-            return CreateAsync("api/v1/nodes", "node.yaml", ct);
+            return CreateAsync(Node, ct);
         }
         var node = LabManifests.Read<V1Node>("node.yaml");
         node.Metadata.Labels = new Dictionary<string, string> { ["kubernetes.io/hostname"] = LabNames.Node };
@@ -156,4 +198,6 @@ internal sealed class LabObjects(
             persistentSpec = new { enabled = true, volumeSize = "1Gi" },
         },
     };
+
+    private sealed record Manifest(string Collection, string Yaml);
 }

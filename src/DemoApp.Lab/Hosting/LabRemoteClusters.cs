@@ -33,6 +33,16 @@ internal sealed class LabRemoteClusters(
         }
     }
 
+    /// <summary>Returns what <see cref="ApplyAsync"/> creates, each with the path of its collection.</summary>
+    public IEnumerable<(string Collection, object Manifest)> List()
+    {
+        foreach (var (name, kubeconfig) in others)
+        {
+            yield return ($"api/v1/namespaces/{ns}/secrets", Secret(name, kubeconfig));
+            yield return ($"apis/{api.ApiVersion}/{RemoteClusterApi.Plural}", Configuration(name));
+        }
+    }
+
     private Task CreateAsync(RemoteClusterResource configuration, CancellationToken ct) =>
         client.CustomObjects.CreateClusterCustomObjectAsync(
         configuration, api.Group, api.Version, RemoteClusterApi.Plural, cancellationToken: ct);

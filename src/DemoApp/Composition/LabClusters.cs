@@ -1,6 +1,8 @@
 using DemoApp.Auth;
 using DemoApp.Composition.Kubectl;
 using DemoApp.Features.Diagnosis;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Shop;
 using DemoApp.Lab.Hosting;
 using DemoApp.Platform.Settings;
 using DemoApp.Platform.Targets;
@@ -29,6 +31,10 @@ internal static class LabClusters
         builder.Services.AddSingleton<IsLabStarting>(services => services.GetRequiredService<LabControl>().IsStarting);
         builder.AddKubectlProxy();
         builder.Services.AddHostedService<ShopLogFollower>();
+        if (lab.HasOwnApis)
+        {
+            builder.Services.AddSingleton<KeyRepair>().AddSingleton<IResettableLab, ResettableLab>();
+        }
         builder.Configuration["Operations:RemoveNodes"] ??= "true";
         var prefix = "";
         if (builder.Configuration["Lab:TestdbPassword"] is { Length: > 0 } password)

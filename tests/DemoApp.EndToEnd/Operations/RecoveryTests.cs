@@ -25,13 +25,14 @@ public sealed class RecoveryTests(SharedLab shared) : SharedLabTests(shared)
     }
 
     [Fact]
-    public async Task Reset_OfAClusterInErrorThatServes_DeletesNoPodAndSaysWhatItFound()
+    public async Task Reset_OfARealClusterInErrorThatServes_DeletesNoPodAndSaysWhatItFound()
     {
+        await using var replica = await Lab.ReplicaAsync();
         var before = await PodsAsync();
         await PatchAsync("""{"status":{"state":"Error"}}""", "--subresource=status");
-        await Until.SeenAsync("the state", () => Lab.ClusterAsync(), cluster => cluster["rec"]!["state"]!.GetValue<string>() == "Error");
+        await Until.SeenAsync("the state", replica.ClusterAsync, cluster => $"{cluster["rec"]?["state"]}" == "Error");
 
-        var ended = await Lab.EndedAsync(await Lab.BeginAsync(Requests.Reset));
+        var ended = await replica.EndedAsync(await replica.BeginAsync(Requests.Reset));
 
         Assert.Contains(
             "demo-clustera is in state Error, with 3 of 3 nodes ready", ended["result"]!.GetValue<string>(), StringComparison.Ordinal);

@@ -43,7 +43,8 @@ public sealed class ResetTests(SharedLab shared) : SharedLabTests(shared)
     [Fact]
     public async Task Reset_WithAFederatedServiceOfSomebodyElse_LeavesIt()
     {
-        (await Lab.KubectlAsync("-n", "redis", "create", "service", "clusterip", "testdb-federated", "--tcp=11069")).Succeeded();
+        await KubectlAsync("apply", "-f", Path.Combine(Repository.Root, "k8s", "federation", "testdb-federated.yaml"));
+        await KubectlAsync("label", "svc", "testdb-federated", "app.kubernetes.io/managed-by-");
 
         var reset = await Lab.DoAsync(Requests.Reset);
 
@@ -80,15 +81,15 @@ public sealed class ResetTests(SharedLab shared) : SharedLabTests(shared)
     [Theory]
     [InlineData("yes", "succeeded")]
     [InlineData("production", "failed")]
-    public async Task FederateAndReset_OfAServiceThatHadTheLabelBefore_KeepIt(string value, string status)
+    public async Task FederateAndReset_OfARealServiceThatHadTheLabelBefore_KeepIt(string value, string status)
     {
+        await using var replica = await Lab.ReplicaAsync();
         await KubectlAsync("label", "svc", "testdb", $"federation={value}");
 
-        var ended = await Lab.EndedAsync(await Lab.BeginAsync("""{"kind":"federate"}"""));
-        await Lab.DoAsync(Requests.Reset);
+        var ended = await replica.EndedAsync(await replica.BeginAsync("""{"kind":"federate"}"""));
+        await replica.DoAsync(Requests.Reset);
 
         var label = await KubectlAsync("get", "svc", "testdb", "-o", "jsonpath={.metadata.labels.federation}");
-        await KubectlAsync("label", "svc", "testdb", "federation-");
         Assert.Equal((status, value), (ended.Status(), label));
     }
 

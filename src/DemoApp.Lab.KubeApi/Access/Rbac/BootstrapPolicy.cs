@@ -16,27 +16,40 @@ internal static class BootstrapPolicy
 
     public static void Seed(ApiCluster cluster)
     {
+        foreach (var (type, obj) in List(cluster.Options))
+        {
+            Create(cluster, type, obj);
+        }
+    }
+
+    public static IEnumerable<(ResourceType Type, JsonObject Object)> List(KubeApiOptions options)
+    {
         foreach (var obj in Objects())
         {
             var metadata = obj.Metadata();
             metadata["annotations"] = new JsonObject { ["rbac.authorization.kubernetes.io/autoupdate"] = "true" };
             metadata["labels"] = Labels(metadata["labels"] as JsonObject);
-            Create(cluster, obj);
+            yield return WithType(obj);
         }
-        if (cluster.Options.ViewerToken is not null)
+        if (options.ViewerToken is not null)
         {
-            Create(cluster, ViewersBinding());
+            yield return WithType(ViewersBinding());
         }
     }
 
-    private static void Create(ApiCluster cluster, JsonObject obj)
+    private static (ResourceType Type, JsonObject Object) WithType(JsonObject obj)
     {
         var type = BuiltInTypes.AccessRules.First(t => t.Kind == obj["kind"].AsText());
+        obj["apiVersion"] = type.ApiVersion;
+        return (type, obj);
+    }
+
+    private static void Create(ApiCluster cluster, ResourceType type, JsonObject obj)
+    {
         if (cluster.Store.Find(type, "", obj.Name()) is not null)
         {
             return;
         }
-        obj["apiVersion"] = type.ApiVersion;
         obj.Metadata()["uid"] = Guid.NewGuid().ToString();
         obj.Metadata()["creationTimestamp"] = cluster.Now();
         cluster.Store.Create(type, obj);

@@ -11,9 +11,12 @@ internal sealed class DatabaseServices(ClusterContext cluster, Informers informe
 {
     private const string DatabaseLabel = "redis.io/bdb";
 
+    public static V1Service[] List(ClusterContext cluster, RecResource rec) =>
+        [Of(cluster, rec, cluster.Database, null), Of(cluster, rec, $"{cluster.Database}-headless", "None")];
+
     public async Task KeepAsync(RecResource rec, CancellationToken cancellationToken)
     {
-        foreach (var service in new[] { Of(rec, cluster.Database, null), Of(rec, $"{cluster.Database}-headless", "None") })
+        foreach (var service in List(cluster, rec))
         {
             if (informers.Services.Find(service.Metadata.Name) is null)
             {
@@ -23,7 +26,7 @@ internal sealed class DatabaseServices(ClusterContext cluster, Informers informe
         }
     }
 
-    private V1Service Of(RecResource rec, string name, string? clusterIp) => new()
+    private static V1Service Of(ClusterContext cluster, RecResource rec, string name, string? clusterIp) => new()
     {
         ApiVersion = "v1",
         Kind = "Service",

@@ -17,6 +17,7 @@ internal sealed class ReaadbController(ClusterContext cluster, IDatabaseHost hos
 
     private readonly ReconcileLoop loop = new("reaadb", cluster.Time, cluster.Loggers.CreateLogger<ReconcileLoop>());
     private bool? reported;
+    private bool isReportDue;
 
     public async Task InstallAsync(CancellationToken ct)
     {
@@ -25,21 +26,9 @@ internal sealed class ReaadbController(ClusterContext cluster, IDatabaseHost hos
             return;
         }
 
-        var spec = new
-        {
-            redisEnterpriseCluster = new { name = cluster.Rec },
-            participatingClusters = others.Append(cluster.Rec).Order(StringComparer.Ordinal).Select(name => new { name }),
-            globalConfigurations = new { persistence = RedbReconciler.Persistence, replication = true },
-        };
-        var reaadb = new
-        {
-            apiVersion = $"{LabNames.RecGroup}/{DatabaseResource.Version}",
-            kind = KindName,
-            metadata = new { name = cluster.Database, labels = new { app = LabNames.AppValue } },
-            spec,
-        };
+        var spec = CreateSpec();
         await cluster.Client.CustomObjects.CreateNamespacedCustomObjectAsync(
-            reaadb, LabNames.RecGroup, DatabaseResource.Version, cluster.Namespace, Plural, cancellationToken: ct)
+            CreateReaadb(), LabNames.RecGroup, DatabaseResource.Version, cluster.Namespace, Plural, cancellationToken: ct)
             .Unless(HttpStatusCode.Conflict);
         // An existing object may list the clusters of an earlier start.
         await cluster.Client.CustomObjects.PatchNamespacedCustomObjectAsync(
@@ -48,14 +37,46 @@ internal sealed class ReaadbController(ClusterContext cluster, IDatabaseHost hos
         await ReportAsync(ct);
     }
 
+    /// <summary>Returns what <see cref="InstallAsync"/> creates, with the path of its collection.</summary>
+    public IEnumerable<(string Collection, object Manifest)> List() => cluster.Variant.LacksReaadb
+        ? []
+        : [($"apis/{LabNames.RecGroup}/{DatabaseResource.Version}/namespaces/{cluster.Namespace}/{Plural}", CreateReaadb())];
+
+    /// <summary>Writes the status although the replication has not changed.</summary>
+    public void ReportAgain()
+    {
+        Volatile.Write(ref isReportDue, true);
+        loop.Wake();
+    }
+
     public Task RunAsync(CancellationToken ct)
     {
         host.WatchReplication(() => loop.WakeAfter(ReportDelay, ct));
         return loop.RunAsync([], ReportAsync, ct);
     }
 
+    private object CreateSpec() => new
+    {
+        redisEnterpriseCluster = new { name = cluster.Rec },
+        participatingClusters = others.Append(cluster.Rec).Order(StringComparer.Ordinal).Select(name => new { name }),
+        globalConfigurations = new { persistence = RedbReconciler.Persistence, replication = true },
+    };
+
+    private object CreateReaadb() => new
+    {
+        apiVersion = $"{LabNames.RecGroup}/{DatabaseResource.Version}",
+        kind = KindName,
+        metadata = new { name = cluster.Database, labels = new { app = LabNames.AppValue } },
+        spec = CreateSpec(),
+    };
+
     private async Task ReportAsync(CancellationToken ct)
     {
+        if (Interlocked.Exchange(ref isReportDue, false))
+        {
+            reported = null;
+        }
+
         var up = host.IsReplicating;
         if (up == reported)
         {

@@ -27,7 +27,7 @@ internal sealed class RedbReconciler(ClusterContext cluster, Informers informers
         if (informers.Databases.Find(cluster.Database) is not { } database)
         {
             await cluster.Client.CustomObjects.CreateNamespacedCustomObjectAsync(
-                NewRedb(rec), LabNames.RecGroup, DatabaseResource.Version, cluster.Namespace, DatabaseResource.Plural,
+                NewRedb(cluster, rec), LabNames.RecGroup, DatabaseResource.Version, cluster.Namespace, DatabaseResource.Plural,
                 cancellationToken: cancellationToken).Unless(HttpStatusCode.Conflict);
             return;
         }
@@ -81,7 +81,7 @@ internal sealed class RedbReconciler(ClusterContext cluster, Informers informers
         },
     };
 
-    private object NewRedb(RecResource rec) => new
+    public static object NewRedb(ClusterContext cluster, RecResource rec) => new
     {
         apiVersion = $"{LabNames.RecGroup}/{DatabaseResource.Version}",
         kind = DatabaseResource.KindName,

@@ -18,6 +18,7 @@ internal sealed partial class RecController(ClusterContext cluster, Informers in
     private RecState? state;
     private string? uid;
     private CancellationToken stopping;
+    private bool isCheckDue;
 
     public Task RunAsync(CancellationToken cancellationToken)
     {
@@ -25,6 +26,13 @@ internal sealed partial class RecController(ClusterContext cluster, Informers in
         return loop.RunAsync(
             [informers.Recs, informers.Pods, informers.StatefulSets, informers.Services, informers.Deployments], ReconcileAsync,
                 cancellationToken);
+    }
+
+    /// <summary>Corrects the rec's state if somebody has overwritten it. Otherwise the operator writes it only when it changes.</summary>
+    public void CheckStatus()
+    {
+        Volatile.Write(ref isCheckDue, true);
+        loop.Wake();
     }
 
     private async Task ReconcileAsync(CancellationToken cancellationToken)
@@ -43,6 +51,11 @@ internal sealed partial class RecController(ClusterContext cluster, Informers in
         if (informers.Recs.Find(cluster.Rec) is { Metadata.DeletionTimestamp: null } rec)
         {
             await hands.KeepPartsAsync(rec, cancellationToken);
+            if (Interlocked.Exchange(ref isCheckDue, false) && state is { } known && rec.Status?.State != known.Shown)
+            {
+                due.Enqueue(RecMachine.Show(known));
+                await DoAsync(cancellationToken);
+            }
         }
     }
 

@@ -207,7 +207,7 @@ internal static class RecMachine
     }
 
     /// <summary>The licence is known once nodes run; while the cluster recovers its columns are empty.</summary>
-    private static RecEffect.Show Show(RecState state) => new(
+    public static RecEffect.Show Show(RecState state) => new(
         state.Shown,
         !state.Recovering && state.Phase is Running or Initializing or Settling,
         state.Members,

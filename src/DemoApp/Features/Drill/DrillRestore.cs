@@ -1,4 +1,5 @@
 using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Kinds.Labs;
 using DemoApp.Features.Operations.Model;
 
 namespace DemoApp.Features.Drill;
@@ -31,6 +32,16 @@ internal sealed class DrillRestore(
         return request == drill.HandledRequest ? null : request;
     }
 
+    public DrillRemains FindRemains()
+    {
+        if (FindRequest() is not null)
+        {
+            return DrillRemains.Restoring;
+        }
+
+        return store.Last is { IsCleanedUp: false } drill && log.Find(drill.Id) is not null ? DrillRemains.Incident : DrillRemains.None;
+    }
+
     /// <param name="keepsObjects">Whether to undo only the incident, because the objects may include later work.</param>
     /// <returns>Why it failed, and what to do; null if the lab is restored.</returns>
     public async Task<string?> RunAsync(DrillRecord drill, bool keepsObjects, CancellationToken ct)
@@ -42,8 +53,10 @@ internal sealed class DrillRestore(
             await Task.Delay(steps.Interval, time, ct);
             try
             {
+                // The steps may wait in vain once somebody else has changed an object.
+                using var round = CancellationTokenSource.CreateLinkedTokenSource(ct, LabReset.Find(states)?.NextOutsideWrite ?? ct);
                 problem = await UndoAsync(drill, keepsObjects, ct);
-                if (problem is not null || log.Current.Any(other => other is { IsRunning: true, Kind: ResetKind }))
+                if (problem is not null || log.Current.Any(RunsItsOwnSteps))
                 {
                     continue;
                 }
@@ -57,9 +70,7 @@ internal sealed class DrillRestore(
                 }
 
                 resets++;
-                var inventory = await new ResetKind().InspectAsync(states, ct);
-                var reset = new ResetKind().Draft(ResetKind.Request, states.Current with { Inventory = inventory });
-                await steps.RunAsync(reset.Steps, "the reset did not finish", ct);
+                await steps.RunAsync(await ResetKind.DraftUsualStepsAsync(states, ct), "the reset did not finish", round.Token);
             }
             catch (Exception e) when (e is not OperationCanceledException || !ct.IsCancellationRequested)
             {
@@ -71,6 +82,9 @@ internal sealed class DrillRestore(
         store.Update(drill.Id, now => now with { RestoreError = error });
         return error;
     }
+
+    /// <summary>The lab's reset waits for this restore instead.</summary>
+    private static bool RunsItsOwnSteps(Operation other) => other is { IsRunning: true, Kind: ResetKind } && !LabReset.IsPartOf(other);
 
     /// <summary>Undoes what a reset does not know of. Without a checkpoint, that is only what incidents and their fixes change.</summary>
     /// <returns>What is still pending; null if nothing is.</returns>

@@ -41,8 +41,10 @@ internal sealed class OperationRun(
     /// <exception cref="OperationCanceledException">The run was cancelled. Unfinished steps keep their status.</exception>
     public async Task<ImmutableArray<string>> RunAsync(CancellationToken ct)
     {
+        var started = steps is [.., { IsSupervisor: true }] ? steps.Index().TakeLast(1) : steps.Index();
+
         // Every lane subscribes before any action runs, so that none misses an effect.
-        var lanes = steps.Index().GroupBy(step => step.Item.Lane, StringComparer.Ordinal).ToArray();
+        var lanes = started.GroupBy(step => step.Item.Lane, StringComparer.Ordinal).ToArray();
         var subscriptions = lanes.Select(_ => observed.Follow()).ToArray();
         try
         {
@@ -91,6 +93,20 @@ internal sealed class OperationRun(
         {
             report(index, StepStatus.Failed,
                 TimedOut(steps[index], observed.Current, reason, $"{reason}, waiting for: {steps[index].Name}"));
+        }
+    }
+
+    private async Task<ImmutableArray<string>> RunSupervisedAsync(CancellationToken ct)
+    {
+        var supervised = new SupervisedSteps(before[..^1], report);
+        var run = new OperationRun(steps[..^1], before[..^1], again, observed, supervised.Report, time) { Operation = Operation };
+        try
+        {
+            return await run.RunAsync(ct);
+        }
+        finally
+        {
+            supervised.SkipUnfinished();
         }
     }
 
@@ -255,5 +271,6 @@ internal sealed class OperationRun(
         Progress = line => report(index, StepStatus.Running, StepProgress.Waits(line)),
         Again = again,
         Operation = Operation,
+        RunOtherSteps = RunSupervisedAsync,
     };
 }

@@ -25,9 +25,12 @@ internal static class MemoryCleanup
             },
         };
 
-    public static IEnumerable<PlanLine> Plan(ObservedState world)
+    public static IEnumerable<PlanLine> Plan(ObservedState world) =>
+        Plan([.. world.Clusters.Where(cluster => world.IsOutOfMemory(cluster.Name))], world);
+
+    public static IEnumerable<PlanLine> Plan(ClusterSnapshot[] full, ObservedState world)
     {
-        if (world.Clusters.Where(cluster => world.IsOutOfMemory(cluster.Name)).ToArray() is { Length: > 0 } full)
+        if (full.Length > 0)
         {
             yield return PlanLine.Warning($"{Wording.Database(full, world)} is out of memory. Reset deletes all carts and orders, "
                 + "but no keys of other applications.");

@@ -12,4 +12,7 @@ internal sealed record Inventory(
     ImmutableDictionary<string, ImmutableArray<Experiment>> Experiments, ImmutableDictionary<string, StepProgress?[]> Federation)
 {
     public static Inventory Empty { get; } = new([], []);
+
+    /// <summary>Null unless a reset can restore the lab's objects.</summary>
+    public LabInventory? Lab { get; init; }
 }

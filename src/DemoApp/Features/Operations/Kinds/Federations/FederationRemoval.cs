@@ -56,7 +56,10 @@ internal static class FederationRemoval
             yield return $"Removes {provider.Objects(first)} in {Wording.Clusters(own, world)}"
                 + (own.All(cluster => cluster.OwnsFederatedService) ? "." : ", if DemoApp created it.");
         }
-        if (world.Clusters.Where(cluster => cluster.IsFederatedByOthers).ToArray() is { Length: > 0 } foreign)
+
+        // The lab's reset names all objects of users itself.
+        var foreign = world.Clusters.Where(cluster => cluster.IsFederatedByOthers).ToArray();
+        if (foreign.Length > 0 && world.Inventory.Lab is null)
         {
             yield return $"Left unchanged: the Service {ClusterConfig.Federated} in {Wording.Clusters(foreign, world)}, which DemoApp did "
                 + "not create.";

@@ -1,0 +1,131 @@
+using System.Collections.Immutable;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Kubernetes;
+
+namespace DemoApp.Features.Operations.Kinds.Labs;
+
+/// <summary>
+/// What a reset does in the lab on top of its usual steps: one more step supervises them, and brings the lab's own objects back to their
+/// first state. <see cref="LabResetRun"/> is that step's action.
+/// </summary>
+internal static class LabReset
+{
+    private const string StepId = "restore-lab";
+    private const string StepName = "restore the lab's objects";
+
+    /// <summary>Marks a reset that has the step. That of an earlier release lacks it, and resumes without.</summary>
+    private const string LabMark = "lab";
+
+    /// <summary>Marks a reset whose usual steps cannot be planned yet, or would give a drill's cause away.</summary>
+    private const string UnplannedMark = "lab/unplanned";
+
+    private const string OtherKeysMark = "lab/other-keys";
+
+    /// <returns>Null on real clusters, and in a lab on real control planes.</returns>
+    public static IResettableLab? Find(ObservedStates states) =>
+        states.CreateContext(states.Current.Clusters[0].Name).Find<IResettableLab>();
+
+    public static bool IsPartOf(Operation operation) =>
+        operation.Steps is [.., { Id: { } id }] && id == $"{operation.Clusters[0]}/{StepId}";
+
+    /// <returns>Null unless the lab can be restored.</returns>
+    public static async Task<LabInventory?> InspectAsync(ObservedStates states, CancellationToken ct)
+    {
+        if (Find(states) is not { IsStarted: true } lab)
+        {
+            return null;
+        }
+
+        var world = states.Current;
+        var brokenKeys = await Task.WhenAll(world.Names.Where(world.Answers).Select(cluster => lab.FindBrokenKeysAsync(cluster, ct)));
+        var full = await Task.WhenAll(
+            lab.FullClusters.Select(async cluster => (Cluster: cluster, AreOthersLarger: await lab.AreOtherKeysLargerAsync(cluster, ct))));
+        var clusters = full.ToLookup(database => database.AreOthersLarger, database => database.Cluster);
+        return new(
+            lab.Compare(), lab.Drill != DrillRemains.None, [.. brokenKeys.SelectMany(keys => keys).Distinct()], [.. clusters[false]],
+            [.. clusters[true]]);
+    }
+
+    /// <summary>Returns the draft of the lab's reset; the usual one if the lab cannot be restored.</summary>
+    public static OperationDraft Extend(OperationDraft usual, ResetRequest request, ObservedState world)
+    {
+        if (request.Marks is { } stored)
+        {
+            return stored.ContainsKey(LabMark) ? usual with { Steps = ListSteps(usual, stored, world, isIdle: false) } : usual;
+        }
+        if (world.Inventory.Lab is not { } lab)
+        {
+            return usual;
+        }
+
+        var isDrilling = world.Running.Any(operation => operation.Subject == OperationSubject.Drill);
+        var isPlanned = !isDrilling && CanPlanUsualSteps(lab, world);
+        var asksForKeys = !isDrilling && !lab.FullOfOtherKeys.IsEmpty;
+        var marks = usual.Marks.Add(LabMark, "");
+        if (!isPlanned)
+        {
+            marks = marks.Add(UnplannedMark, "");
+        }
+        if (asksForKeys && request.Confirm == lab.FullOfOtherKeys[0])
+        {
+            marks = marks.Add(OtherKeysMark, "");
+        }
+
+        var changes = isDrilling ? [] : LabResetPlan.ListChanges(lab, isPlanned, world);
+        var isIdle = isPlanned && changes.All(change => change.Action == LabAction.Keep);
+        return usual with
+        {
+            Steps = ListSteps(usual, marks, world, isIdle),
+            Plan = isDrilling ? LabResetPlan.DuringDrill : LabResetPlan.Describe(lab, changes, isPlanned, world),
+            Risks = asksForKeys ? [LabResetPlan.OtherKeysRisk(lab, world)] : usual.Risks,
+            Marks = marks,
+            Starts = [.. isPlanned ? [] : usual.Steps.Where(_ => !isDrilling), .. ListWrites(changes)],
+        };
+    }
+
+    /// <summary>A database may be down or full only because of an edit. What it needs shows once that is taken back.</summary>
+    private static bool CanPlanUsualSteps(LabInventory lab, ObservedState world)
+    {
+        var isFull = world.Names.Any(world.IsOutOfMemory) || !lab.FullOfShopData.IsEmpty || !lab.FullOfOtherKeys.IsEmpty;
+        if (lab.HasDrill || isFull || !lab.BrokenKeys.IsEmpty)
+        {
+            return false;
+        }
+
+        // The usual steps would say that they leave such a rec as it is.
+        var servesInError = world.Clusters.Any(cluster => NodeLoss.IsInError(cluster) && world.Answers(cluster.Name));
+        if (servesInError || world.Clusters.Any(cluster => cluster.Rec?.SpecStatus == "Invalid"))
+        {
+            return false;
+        }
+
+        var isEdited = lab.Changes.Any(change => change is { Action: not LabAction.Keep, IsPartOfOutage: false });
+        return !isEdited || world.Clusters.All(world.IsAvailable);
+    }
+
+    private static ImmutableArray<OperationStep> ListSteps(
+        OperationDraft usual, ImmutableDictionary<string, string> marks, ObservedState world, bool isIdle)
+    {
+        var isPlanned = !marks.ContainsKey(UnplannedMark);
+        var restore = new OperationStep(world.Clusters[0].Name, StepId, StepName)
+        {
+            IsSupervisor = true,
+            IsIdle = isIdle,
+            IsConditional = true,
+            Act = (context, ct) => new LabResetRun(context, isPlanned, mayDeleteOtherKeys: marks.ContainsKey(OtherKeysMark)).RunAsync(ct),
+        };
+        return isPlanned ? usual.Steps.Add(restore) : [restore];
+    }
+
+    /// <summary>The lab writes with its own rights, so these steps only tell the plan what is written in each cluster.</summary>
+    private static IEnumerable<OperationStep> ListWrites(ImmutableArray<LabChange> changes) =>
+        from change in changes
+        where change.Action != LabAction.Keep
+        let write = change.Action switch
+        {
+            LabAction.Create => new AccessNeed("create", "", change.Resource),
+            LabAction.Update => new AccessNeed("update", "", change.Resource, change.Name),
+            _ => new AccessNeed("delete", "", change.Resource, change.Name),
+        }
+        select new OperationStep(change.Cluster, StepId, StepName) { Writes = [write] };
+}

@@ -1,0 +1,24 @@
+using DemoApp.Features.Operations.Model;
+
+namespace DemoApp.Features.Operations.Kinds.Labs;
+
+/// <summary>Builds the phrases that the plan and the result of the lab's reset share.</summary>
+internal static class LabWording
+{
+    private const int MaxPhrases = 8;
+
+    /// <summary>Returns phrases such as "the rec a in a (spec.nodes)". The last one counts the objects that are too many to name.</summary>
+    public static string[] List(IEnumerable<LabChange> changes, ObservedState world)
+    {
+        var phrases = changes.DistinctBy(change => (change.Cluster, change.Description))
+            .GroupBy(change => (change.Description, Detail: change.Action == LabAction.Create ? "missing" : change.Detail))
+            .Select(same => Describe(same.Key.Description, same.Key.Detail, same.Select(change => change.Cluster)))
+            .ToArray();
+        return phrases.Length <= MaxPhrases ? phrases : [.. phrases[..(MaxPhrases - 1)], $"{phrases.Length - MaxPhrases + 1} more objects"];
+
+        string Describe(string what, string? detail, IEnumerable<string> clusters) =>
+            $"{what} in {Wording.Clusters(clusters.Select(world.Cluster), world)}" + (detail is null ? "" : $" ({detail})");
+    }
+
+    public static string BrokenKey(string key) => $"the shop's key {key} (it holds another type)";
+}

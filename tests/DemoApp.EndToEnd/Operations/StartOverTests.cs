@@ -1,0 +1,143 @@
+using System.Net;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using DemoApp.EndToEnd.Running;
+using Xunit;
+
+namespace DemoApp.EndToEnd.Operations;
+
+/// <summary>What the lab's reset says about the objects that it restores, deletes and leaves.</summary>
+[Collection(Labs.Operations)]
+public sealed partial class StartOverTests(SharedLab shared) : SharedLabTests(shared)
+{
+    private const string A = "demo-clustera";
+    private const string B = "demo-clusterb";
+    private const string Cart = "shop:cart:0123456789abcdef0123456789abcdef";
+
+    [Fact]
+    public async Task Reset_OfEditedAndDeletedObjects_NamesThemAndWhatItLeaves()
+    {
+        var first = await Lab.ListObjectsAsync();
+        await RunAsync(A, "k delete configmap demoapp-route; k create namespace mine");
+        await RunAsync(B, """k patch redb testdb --type merge -p '{"spec":{"memorySize":"300MB"}}'; k label svc testdb federation=yes""");
+        await RunAsync(B, "k run intruder --image=redis --labels=redis.io/role=node -- sleep 9999");
+        const string restored = $"the ConfigMap demoapp-route in {A} (missing)";
+        const string edited = $"the redb testdb in {B} (spec.memorySize)";
+        const string labelled = $"the Service testdb in {B} (metadata.labels.federation)";
+        const string deleted = $"the Pod intruder in {B} (the Service {B} selects it)";
+        const string left = $"Left unchanged: the Namespace mine in {A}.";
+
+        var (plan, result) = (await PlanAsync(), await ResetAsync());
+
+        await RunAsync(A, "k delete namespace mine");
+        Assert.Equal([$"Restores {restored}, {labelled} and {edited}.", $"Warning: deletes {deleted}.", left], plan);
+        Assert.Equal($"Reset. Restored {restored}, {edited} and {labelled}. Deleted {deleted}. {left}", result);
+        Assert.Equal(first, await Lab.ListObjectsAsync());
+    }
+
+    [Fact]
+    public async Task Reset_DuringADrill_KeepsTheCauseOutOfItsPlan_AndSaysWhatItDid()
+    {
+        await PlayedDrill.BeginAsync(Lab, incident: 6);
+
+        var plan = (await Lab.AskAsync(Requests.Reset, "?validateOnly=true")).Body;
+
+        Assert.True((bool)plan["allowed"]!);
+        Assert.DoesNotMatch("(?i)memory|redb|databases|demo-clusterb", $"{plan}");
+        Assert.Equal("Reset. Took back the drill's incident, and the changes during the drill.", await ResetAsync());
+    }
+
+    [Fact]
+    [FullTier("A recovery at the default pace keeps the reset running for a minute.")]
+    public async Task Reset_WhileATeammateFailsOver_TakesThatBackToo()
+    {
+        await using var lab = await DemoProgram.StartAsync("1");
+        var first = await lab.ListObjectsAsync();
+        await lab.BeginAsync(Requests.Break);
+        await Until.SeenAsync("the outage", () => lab.StatusAsync("/"), status => status is 500 or 504);
+        var id = await lab.BeginAsync(Requests.Reset);
+
+        (await lab.RunInAsync(A, Accidents.FailOver)).Succeeded();
+
+        await lab.EndedAsync(id, "succeeded");
+        Assert.Equal(first, await lab.ListObjectsAsync());
+    }
+
+    [Fact]
+    public async Task Reset_OfAShopKeyWithAnotherType_DeletesOnlyThatKey()
+    {
+        (await Lab.RedisAsync(0, "set", "shop:orders", "oops")).Succeeded();
+        (await Lab.RedisAsync(0, "set", "mine", "1")).Succeeded();
+
+        var (plan, result) = (await PlanAsync(), await ResetAsync());
+
+        Assert.Contains("Warning: deletes the shop's key shop:orders (it holds another type).", plan);
+        Assert.Equal("Reset. Deleted the shop's key shop:orders (it holds another type).", result);
+        await Lab.StatusBecomesAsync("/", 200);
+        Assert.Equal("1\n", (await Lab.RedisAsync(0, "del", "mine")).Output);
+    }
+
+    [Fact]
+    public async Task Reset_OfADatabaseFullOfOtherKeys_AsksFirst_AndKeepsTheShopsData()
+    {
+        await using var lab = await DemoProgram.StartAsync("0.02", "--Lab:TestdbMemory=1MB");
+        (await lab.RedisAsync(0, "hset", Cart, "1", "mug")).Succeeded();
+        var fill = $"for n in $(seq 40); do echo setrange mine:$n 50000 x; done | redis-cli -p {lab.TestdbPorts[0]}";
+        Assert.Contains("OOM", (await lab.ShellAsync(fill)).Output, StringComparison.Ordinal);
+
+        var refused = await lab.AskAsync(Requests.Reset);
+
+        Assert.Equal((HttpStatusCode.Conflict, "Database full"), (refused.Status, $"{refused.Body["title"]}"));
+        Assert.Equal("1\n", (await lab.RedisAsync(0, "exists", "mine:1")).Output);
+
+        var ended = await lab.EndedAsync(await lab.BeginAsync($$"""{"kind":"reset","confirm":"{{A}}"}"""), "succeeded");
+
+        Assert.Matches(@"Deleted \d+ keys that were not the shop's\.$", $"{ended["result"]}");
+        Assert.Equal("\n", (await lab.RedisAsync(0, "keys", "mine:*")).Output);
+        Assert.Equal("mug\n", (await lab.RedisAsync(0, "hget", Cart, "1")).Output);
+        await lab.HealthyAsync();
+    }
+
+    [Fact]
+    public async Task Guide_OfALabThatLacksItsRec_OffersStartOver_AsItDoesAtTheStart()
+    {
+        await Until.SeenAsync("Start over", GuideAsync, guide => $"{guide["startOver"]?["label"]}" == "Start over");
+
+        await RunAsync(A, "k delete rec $C --wait=false");
+
+        await Until.SeenAsync("the advice", GuideAsync, guide => $"{guide["next"]}".Contains("is missing", StringComparison.Ordinal));
+        Assert.Equal($"Reset. Restored the rec {A} in {A} (missing).", await ResetAsync());
+
+        async Task<JsonNode> GuideAsync() => JsonNode.Parse(await Lab.Http.GetStringAsync("/api/v1/live"))!["outage"]!["guide"]!;
+    }
+
+    [Theory]
+    [InlineData("--Lab:Bootstrap=false")]
+    [InlineData("--Lab:Bootstrap=true", "--Lab:Federation=mcs", "--Lab:DatabaseName=shopdb")]
+    public async Task Reset_OfANewLab_ChangesNothing(params string[] settings)
+    {
+        await using var lab = await DemoProgram.StartAsync("0.02", settings);
+
+        var ended = await lab.EndedAsync(await lab.BeginAsync(Requests.Reset));
+
+        Assert.Equal("Nothing to reset: no cluster had to change.", $"{ended["result"]}");
+    }
+
+    [GeneratedRegex(@"(?<=^Reset) in [\d. a-z]+? s(?=\.)")]
+    private static partial Regex Duration();
+
+    private async Task RunAsync(string cluster, string script) => (await Lab.RunInAsync(cluster, script)).Succeeded();
+
+    private async Task<string[]> PlanAsync()
+    {
+        var plan = (await Lab.AskAsync(Requests.Reset, "?validateOnly=true")).Body;
+        return [.. plan["willHappen"]!.AsArray().Select(line => $"{line}")];
+    }
+
+    /// <summary>Returns the result without its duration.</summary>
+    private async Task<string> ResetAsync()
+    {
+        var ended = await Lab.EndedAsync(await Lab.BeginAsync(Requests.Reset), "succeeded");
+        return Duration().Replace($"{ended["result"]}", "");
+    }
+}
