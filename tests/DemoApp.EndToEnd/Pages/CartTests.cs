@@ -82,6 +82,41 @@ public sealed class CartTests(PagesLab lab) : PagesLabTests(lab)
     }
 
     [Fact]
+    public async Task Quantity_UpdatedThereAndBackAndOrderedBeforeAnyReply_IsOrderedAsTypedLast()
+    {
+        var page = await Lab.OpenAsync();
+        await Add(page, "Majority Mug").ClickAsync();
+        var quantity = page.GetByLabel("Quantity of Majority Mug");
+        await Expect(quantity).ToHaveValueAsync("1");
+        var mayReply = new TaskCompletionSource();
+        await page.RouteAsync("**/cart", async route =>
+        {
+            await mayReply.Task;
+            await route.ContinueAsync();
+        });
+
+        foreach (var typed in new[] { "5", "1", "3" })
+        {
+            await quantity.FillAsync(typed);
+            await quantity.PressAsync("Enter");
+        }
+        await page.Locator("#cart-bar").GetByText("Place order").PressAsync("Enter");
+        mayReply.SetResult();
+
+        await Expect(page.Locator("#outbox")).ToContainTextAsync("placed. Total: $42.");
+    }
+
+    [Fact]
+    public async Task Links_ToTheShops_AreAsHighAsAFingerNeeds()
+    {
+        var page = await Lab.OpenAsync();
+
+        var heights = await page.Locator(".visits a").EvaluateAllAsync<int[]>("links => links.map(link => link.offsetHeight)");
+
+        Assert.Equal([44, 44], heights);
+    }
+
+    [Fact]
     public async Task PlaceOrder_PressedWhileARefreshChangesTheTotal_OrdersNothing()
     {
         var page = await Lab.OpenAsync();

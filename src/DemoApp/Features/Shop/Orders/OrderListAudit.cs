@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using DemoApp.Features.Shop.Carts;
 using DemoApp.Platform.Background;
 using DemoApp.Platform.Errors;
@@ -13,7 +12,7 @@ namespace DemoApp.Features.Shop.Orders;
 /// In the background, compares the orders that pages show with their carts. Replication cancels an order without any request of its owner,
 /// who may never return.
 /// </summary>
-internal sealed partial class OrderListAudit(TimeProvider time, ILogger<OrderListAudit> logger)
+internal sealed partial class OrderListAudit(TestdbOptions options, TimeProvider time, ILogger<OrderListAudit> logger)
 {
     private const int MaxCarts = 100;
 
@@ -22,43 +21,90 @@ internal sealed partial class OrderListAudit(TimeProvider time, ILogger<OrderLis
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
+    /// <summary>After this long without an audit, the list may have been wrong for a while.</summary>
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(3);
+
     private readonly ErrorBoundary boundary = new(logger);
+    private readonly Lock gate = new();
 
-    /// <summary>The timestamp from which each site's next audit is due. It is <see cref="long.MaxValue"/> while one runs.</summary>
-    private readonly ConcurrentDictionary<string, long> dueAt = new();
+    /// <summary>The latest audit of each site, which may still run.</summary>
+    private readonly Dictionary<string, Audit> audits = [];
 
-    public void StartIfDue(TestdbSite site)
+    /// <summary>Starts an audit if one is due. A page waits for it only after a pause, and only if it has an unchecked order.</summary>
+    /// <param name="top">The top of the list, as the page has read it.</param>
+    /// <param name="ofOthers">Those of its orders that the page cannot check by its own cart.</param>
+    /// <returns>The top of the list that the page should show.</returns>
+    public async ValueTask<RedisValue[]> CheckAsync(
+        TestdbSite site, RedisValue[] top, IEnumerable<RedisValue> ofOthers, CancellationToken cancellationToken)
     {
-        var due = dueAt.GetOrAdd(site.Config.Name, long.MinValue);
-        if (time.GetTimestamp() >= due && dueAt.TryUpdate(site.Config.Name, long.MaxValue, due))
+        if (top.Length == 0)
         {
-            _ = boundary.RunAsync("the audit of the latest orders", () => RunAsync(site), CancellationToken.None);
+            return top;
+        }
+        var audit = StartIfDue(site);
+        if (audit is not { FollowsPause: true } || !ofOthers.Except(audit.CheckedBefore).Any())
+        {
+            return top;
+        }
+        try
+        {
+            return (await audit.Run.WaitAsync(options.Deadline, time, cancellationToken)).Top ?? top;
+        }
+        catch (TimeoutException)
+        {
+            return top;
         }
     }
 
-    private async Task RunAsync(TestdbSite site)
+    /// <returns>The audit that runs now; null if none is due.</returns>
+    private Audit? StartIfDue(TestdbSite site)
+    {
+        lock (gate)
+        {
+            var latest = audits.GetValueOrDefault(site.Config.Name);
+            if (latest is { Run.IsCompleted: false })
+            {
+                return latest;
+            }
+            var result = latest?.Run.Result;
+            var idle = result is null ? TimeSpan.MaxValue : (time.GetUtcNow() - result.EndedAt).Duration();
+            if (idle < Interval)
+            {
+                return null;
+            }
+            return audits[site.Config.Name] = new(Task.Run(() => RunAsync(site)), FollowsPause: idle >= Pause, result?.Top ?? []);
+        }
+    }
+
+    private async Task<Result> RunAsync(TestdbSite site)
+    {
+        RedisValue[]? top = null;
+        await boundary.RunAsync("the audit of the latest orders", async () => top = await RepairAsync(site), CancellationToken.None);
+        return new(top, time.GetUtcNow());
+    }
+
+    /// <returns>The top of the list once it agrees with the carts; null if that was not reached.</returns>
+    private async Task<RedisValue[]?> RepairAsync(TestdbSite site)
     {
         try
         {
-            var hasRepaired = true;
-            for (var round = 0; hasRepaired && round < MaxRounds; round++)
+            RedisValue[]? top = null;
+            for (var round = 0; top is null && round < MaxRounds; round++)
             {
-                hasRepaired = await AuditAsync(site);
+                top = await AuditAsync(site);
             }
+            return top;
         }
         catch (Exception error) when (error is OutageException or RateLimiterRejectedException || ConnectionPool.IsCommandFailure(error))
         {
             Log.Failed(logger, error);
-        }
-        finally
-        {
-            dueAt[site.Config.Name] = time.GetTimestamp() + (long)(Interval.TotalSeconds * time.TimestampFrequency);
+            return null;
         }
     }
 
     /// <summary>Each round trip is a call of its own, so that the audit meets the timeout wherever a page does.</summary>
-    /// <returns>Whether the list needed a repair.</returns>
-    private static async Task<bool> AuditAsync(TestdbSite site)
+    /// <returns>The top of the list; null if it needed a repair.</returns>
+    private static async Task<RedisValue[]?> AuditAsync(TestdbSite site)
     {
         var top = await CallAsync(database => database.SortedSetRangeByRankWithScoresAsync(
             ShopKeys.Orders, 0, PageReply.MaxOrders - 1, StackExchange.Redis.Order.Descending));
@@ -69,15 +115,26 @@ internal sealed partial class OrderListAudit(TimeProvider time, ILogger<OrderLis
         RedisValue[] members = [.. top.Select(order => order.Element)];
         var outdated = ids.Zip(carts, (id, fields) => (Id: id.ToString(), Log: CartLog.Read(fields)))
             .Where(cart => OrderList.Disagrees(members, since, cart.Id, cart.Log)).ToArray();
-        return outdated.Length > 0 && await CallAsync(async database =>
+        if (outdated.Length == 0)
+        {
+            return members;
+        }
+        await CallAsync(async database =>
         {
             await Task.WhenAll(outdated.Select(cart => OrderList.RepairAsync(database, cart.Id, cart.Log)));
             return true;
         });
+        return null;
 
         Task<T> CallAsync<T>(Func<IDatabase, Task<T>> commands) where T : notnull =>
             site.CallAsync((database, _) => commands(database), CancellationToken.None);
     }
+
+    /// <param name="CheckedBefore">The orders that the audit before it left at the top of the list.</param>
+    private sealed record Audit(Task<Result> Run, bool FollowsPause, RedisValue[] CheckedBefore);
+
+    /// <param name="Top">Null if the audit has failed.</param>
+    private sealed record Result(RedisValue[]? Top, DateTimeOffset EndedAt);
 
     private static partial class Log
     {

@@ -16,6 +16,11 @@ internal sealed record OwnOrders(
 
     public static OwnOrders None { get; } = new(null, [], [], []);
 
+    /// <summary>The latest order that counts. It is <see cref="Last"/>, unless that was cancelled or is missing.</summary>
+    public OwnOrder? LastPlaced { get; init; }
+
+    public bool HasReceipt(string number) => Receipts.Any(receipt => receipt.Order.Number == number);
+
     /// <param name="held">The receipts of the attendee's cookie, oldest first.</param>
     public static OwnOrders From(string cartId, CartLog log, ImmutableArray<Receipt> held)
     {
@@ -26,12 +31,17 @@ internal sealed record OwnOrders(
         ImmutableArray<string> cancelled = [.. log.Cancellations.Select(version => Order.NumberOf(cartId, version))];
         Receipt[] missing = [.. held.Where(receipt => IsMissing(receipt, log))];
         var stored = log.PlacedOrders.Append(log.LastOrder).OfType<CartEntry>().Select(entry => Receipt.From(cartId, entry));
-        var receipts = stored.Concat(held).DistinctBy(receipt => receipt.Id).OrderBy(receipt => receipt.At).TakeLast(MaxReceipts);
+        ImmutableArray<Receipt> receipts =
+            [.. stored.Concat(held).DistinctBy(receipt => receipt.Id).OrderBy(receipt => receipt.At).TakeLast(MaxReceipts)];
 
         // A compaction by an earlier release keeps no order, so the cookie may be the only one to know the last.
         var lastHere = log.LastOrder is { } lastOrder ? Receipt.From(cartId, lastOrder) : held.Except(missing).LastOrDefault();
         var last = missing.Append(lastHere).MaxBy(receipt => receipt?.At);
-        return new(last is null ? null : Describe(last), cancelled, [.. missing.Select(receipt => receipt.Order)], [.. receipts]);
+        return new(last is null ? null : Describe(last), cancelled, [.. missing.Select(receipt => receipt.Order)], receipts)
+        {
+            // Only a later order that counts ends the naming of a cancelled one, so the latest order that is not named counts.
+            LastPlaced = receipts.Select(Describe).LastOrDefault(order => order.State == OrderState.Placed),
+        };
 
         OwnOrder Describe(Receipt receipt)
         {

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using DemoApp.Features.Shop;
 using StackExchange.Redis;
 using Xunit;
@@ -82,6 +83,73 @@ public abstract class OwnOrderTests(Func<Task<IShopDatabase>> startDatabase)
         async Task<int[]> TotalsAsync() =>
             [.. (await other.ShopAsync()).GetProperty("orders").EnumerateArray().Select(order => order.GetProperty("total").GetInt32())];
     }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Order_ThatReplicationCancelsInAPause_IsNotOnAStrangersFirstPage(bool hasServedBefore)
+    {
+        await using var redis = await startDatabase();
+        using var testdb = await redis.ConnectAsync();
+        await using var other = await ShopHost.ServingAsync(redis.Port);
+        await using (var owner = await StartAsync(redis))
+        {
+            await testdb.GetDatabase().HashSetAsync(ShopKeys.Cart(Id), "1@r1:a:mug:1", 1);
+            await BuyLampAsync(owner);
+        }
+        if (hasServedBefore)
+        {
+            await other.ShopAsync();
+        }
+        await SellTheMugFirstAsync(testdb.GetDatabase());
+        other.SkipTime(TimeSpan.FromSeconds(20));
+
+        var orders = (await other.ShopAsync()).GetProperty("orders");
+
+        Assert.Equal([14], orders.EnumerateArray().Select(order => order.GetProperty("total").GetInt32()));
+    }
+
+    [Fact]
+    public async Task Orders_OfOneAttendee_AreAllMarked_AndThoseOfOthersAreNot()
+    {
+        await using var redis = await startDatabase();
+        await using var host = await StartAsync(redis);
+        await using var stranger = await ShopHost.ServingAsync(redis.Port);
+        string[] numbers = [await BuyLampAsync(host), await BuyLampAsync(stranger), await BuyLampAsync(host)];
+
+        var page = (await host.GetAsync("/")).Body;
+
+        Assert.Equal([$"{numbers[2]} Your order is placed", $"{numbers[0]} Your earlier order"], FindMarked(page));
+        Assert.Contains(numbers[1], page, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Order_ThatWasCancelled_IsShownWithTheOneThatCounts()
+    {
+        await using var redis = await startDatabase();
+        using var testdb = await redis.ConnectAsync();
+        await using var host = await StartAsync(redis);
+        await testdb.GetDatabase().HashSetAsync(ShopKeys.Cart(Id), "1@r1:a:mug:1", 1);
+        var cancelled = await BuyLampAsync(host);
+        var counts = await SellTheMugFirstAsync(testdb.GetDatabase());
+
+        var page = (await host.GetAsync("/")).Body;
+
+        Assert.Equal([$"{cancelled} Your order was cancelled", $"{counts} Your order is placed"], FindMarked(page));
+        Assert.Contains($"Your order <code>{counts}</code> for $14 counts.", page, StringComparison.Ordinal);
+    }
+
+    /// <summary>Stores what replication brings from a cluster that had sold the mug first, and returns that order's number.</summary>
+    private static async Task<string> SellTheMugFirstAsync(IDatabase database)
+    {
+        var number = DemoApp.Features.Shop.Orders.Order.NumberOf(Id, "v1");
+        await database.HashSetAsync(ShopKeys.Cart(Id), "2@v1:o", "2|mug:1,after:0,sold-mug:0,told:none,site:site-b");
+        await database.SortedSetAddAsync(ShopKeys.Orders, $"{number}|site-b|1|14", 2);
+        return number;
+    }
+
+    private static IEnumerable<string> FindMarked(string page) =>
+        Regex.Matches(page, @"<code>(\w+)</code>\s*<b class=""yours"">(.*?)</b>").Select(row => $"{row.Groups[1]} {row.Groups[2]}");
 
     private static async Task<ShopHost> StartAsync(IShopDatabase redis)
     {

@@ -91,7 +91,12 @@ public sealed class ShopScreenTests
     [Fact]
     public Task Shop_WhenTheRepairHasCancelledADoubleOrder_HasItsText() => CheckAsync("repaired", new(Home, Sites, WithCart with
     {
-        OwnOrders = OwnOrders.None with { Last = OwnOrder.From(Own, OrderState.Cancelled), Cancelled = [Own.Number] },
+        OwnOrders = OwnOrders.None with
+        {
+            Last = OwnOrder.From(Own, OrderState.Cancelled),
+            LastPlaced = new("41C7E9B0", Other, 2, 28, OrderState.Placed),
+            Cancelled = [Own.Number],
+        },
         Writes = new([Record(Home, writes: 9, here: 7).Seen(new(Home, Home, Own: true, 12, 12), Noon, TimeSpan.MaxValue)], lastOnly: false),
     }));
 
