@@ -37,9 +37,12 @@ public sealed class SiteDatabase : IAsyncDisposable, ISite
         volumes = new VolumeSet(options.Directory);
         inspector = new VolumeInspector(volumes, time);
         endpoint = new DatabaseEndpoint(
-            new ClientContext(this, options.Password, options.FindOrigin, time, loggers.CreateLogger<ClientConnection>()));
+            new ClientContext(this, options.Password, options.FindOrigin, time, loggers.CreateLogger<ClientConnection>())
+            {
+                MaxRequestBytes = options.MaxRequestBytes,
+            });
         Peers = new SitePeers(this, time, logger);
-        snapshots = new SiteSnapshots(() => Peers.Acknowledged, time);
+        snapshots = new SiteSnapshots(() => Peers.Acknowledged, options.MaxLogBytes, time);
         memory = options.Memory;
         var promotion = new Promotion(
             options.Site, volumes, limits => (limits.MaxMemory, limits.StrictSlots) = (Memory, options.StrictSlots),
@@ -82,15 +85,17 @@ public sealed class SiteDatabase : IAsyncDisposable, ISite
     public VolumeReport Problems => Live is null ? inspector.Inspect() : primary.Problems;
 
     /// <summary>How many bytes the keys may take; beyond it writes are refused. May be changed at any time.</summary>
+    /// <remarks>A value above <see cref="SiteDatabaseOptions.MaxMemory"/> counts as that.</remarks>
     public long Memory
     {
         get => Volatile.Read(ref memory);
         set
         {
-            Volatile.Write(ref memory, value);
+            var capped = Math.Min(value, options.MaxMemory);
+            Volatile.Write(ref memory, capped);
             if (Live is { } running)
             {
-                running.Writer.Primary.Limits.MaxMemory = value;
+                running.Writer.Primary.Limits.MaxMemory = capped;
             }
         }
     }

@@ -24,6 +24,15 @@ public sealed record SiteDatabaseOptions
     /// <summary>How many bytes the keys may take at first, see <see cref="SiteDatabase.Memory"/>.</summary>
     public long Memory { get; init; } = 256L << 20;
 
+    /// <summary>The highest value of <see cref="SiteDatabase.Memory"/>. A small database also gets small logs and buffers.</summary>
+    public long MaxMemory { get; init; } = 1L << 30;
+
+    /// <summary>Writes wait for a snapshot while the log is longer, and no more of it is kept for a peer.</summary>
+    internal long MaxLogBytes => Math.Max(MaxMemory / 2, 8 << 20);
+
+    /// <summary>A request is buffered whole before it can be refused with OOM, so a much larger one than the database is not read.</summary>
+    internal long MaxRequestBytes => Math.Max(MaxMemory * 2, 32 << 20);
+
     /// <summary>Refuses commands, transactions and scripts with keys of several hash slots, as real Active-Active does.</summary>
     public bool StrictSlots { get; init; }
 

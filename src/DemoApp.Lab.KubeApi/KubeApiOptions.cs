@@ -45,6 +45,12 @@ public sealed record KubeApiOptions
     /// <summary>How many changes a watch can resume from, as far as they fit into 4 MiB; older ones answer 410.</summary>
     public int HistoryLength { get; init; } = 20_000;
 
+    /// <summary>The memory in bytes beyond which clients cannot add objects or enlarge them.</summary>
+    public long ObjectMemory { get; init; } = long.MaxValue;
+
+    /// <summary>Requests whose User-Agent begins with this may exceed <see cref="ObjectMemory"/>, as the controllers may.</summary>
+    public string? ExemptUserAgent { get; init; }
+
     /// <summary>The file in which the objects outlive the process; null: they do not.</summary>
     public string? StateFile { get; init; }
 

@@ -13,6 +13,13 @@ patches:
   patch: |
     - {op: add, path: /spec/template/spec/containers/0/env/-, value: {name: DOTNET_TieredPGO, value: "0"}}
     - {op: add, path: /spec/template/spec/containers/0/env/-, value: {name: DOTNET_TC_CallCountThreshold, value: "1e"}}
+# With these limits, whatever a team stores fits its pod's memory and its volume.
+- target:
+    kind: Deployment
+    name: demoapp
+  patch: |
+    - {op: add, path: /spec/template/spec/containers/0/env/-, value: {name: Lab__TestdbMemory, value: 16MB}}
+    - {op: add, path: /spec/template/spec/containers/0/env/-, value: {name: Lab__ObjectMemory, value: 32MB}}
 - target:
     kind: Namespace
   patch: |

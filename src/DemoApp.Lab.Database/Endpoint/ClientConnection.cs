@@ -97,7 +97,7 @@ internal sealed partial class ClientConnection(Socket client, ClientContext cont
     private async Task AnswerAsync(LiveSite serving)
     {
         var received = new ReceiveBuffer();
-        var readAhead = new ReadAhead(client, received, context.Time, stop.Token);
+        var readAhead = new ReadAhead(client, received, context.MaxRequestBytes, context.Time, stop.Token);
         using var output = new ClientOutput(client, readAhead, stop.Token);
         try
         {
@@ -105,6 +105,11 @@ internal sealed partial class ClientConnection(Socket client, ClientContext cont
         }
         catch (RequestException e)
         {
+            if (e.IsTooLarge)
+            {
+                readAhead.DiscardRest();
+            }
+
             await EndAsync(output, readAhead, e.Message);
         }
         catch (Exception e) when (e is SocketException or OperationCanceledException or ObjectDisposedException or IOException)

@@ -13,6 +13,9 @@ internal sealed record ClientContext(
     private long connections;
     private long commandsOfClosed;
 
+    /// <summary>Limits one command, and the commands that wait behind unread replies.</summary>
+    public long MaxRequestBytes { get; init; } = long.MaxValue;
+
     /// <summary>The connections that are being served, by their ids.</summary>
     public ConcurrentDictionary<long, Conversation> Clients { get; } = new();
 

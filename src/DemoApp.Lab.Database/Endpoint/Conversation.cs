@@ -133,6 +133,11 @@ internal sealed class Conversation : IDisposable
         Job.Protocol = Protocol;
         try
         {
+            if (!onlyReads)
+            {
+                await Live.ShortenLogAsync();
+            }
+
             while (true)
             {
                 Job.Begin();

@@ -9,7 +9,12 @@ internal sealed class Pipeline(Conversation client, ReceiveBuffer received)
     private const int MaxCommands = 256;
     private const int LargeRequestBytes = 1 << 20;
 
-    private readonly RequestFrame frame = new() { IsAuthenticated = () => client.IsAuthenticated };
+    private readonly RequestFrame frame = new()
+    {
+        IsAuthenticated = () => client.IsAuthenticated,
+        MaxBytes = client.Context.MaxRequestBytes,
+    };
+
     private byte[] lastName = [];
 
     /// <summary>Answers all complete commands in the receive buffer.</summary>

@@ -3,7 +3,7 @@ using System.Net.Sockets;
 namespace DemoApp.Lab.Database.Endpoint;
 
 /// <summary>Keeps reading a client's requests while its connection waits for something else.</summary>
-internal sealed class ReadAhead(Socket socket, ReceiveBuffer received, TimeProvider time, CancellationToken ct)
+internal sealed class ReadAhead(Socket socket, ReceiveBuffer received, long maxRequestBytes, TimeProvider time, CancellationToken ct)
 {
     public const int MaxPipelineBytes = 256 << 20;
 
@@ -34,7 +34,7 @@ internal sealed class ReadAhead(Socket socket, ReceiveBuffer received, TimeProvi
     /// <exception cref="RequestException">The pipeline is too long. The replies were sent, and the other requests are dropped.</exception>
     public async Task WhileSendingAsync(Task sending)
     {
-        var maxBytes = IsAuthenticated() ? MaxPipelineBytes : MaxIdleBytes;
+        var maxBytes = IsAuthenticated() ? (int)Math.Min(MaxPipelineBytes, maxRequestBytes) : MaxIdleBytes;
         if (discarding is not null || !await received.ReadAheadAsync(socket, sending, maxBytes, ct))
         {
             await sending;
@@ -47,12 +47,14 @@ internal sealed class ReadAhead(Socket socket, ReceiveBuffer received, TimeProvi
         }
         catch (TimeoutException)
         {
-            // The client can read the error only after it has sent the rest.
-            discarding = received.DiscardAsync(socket, ct);
+            DiscardRest();
             await sending;
             throw new RequestException($"more than {maxBytes} bytes of requests wait behind unread replies. Send shorter pipelines");
         }
     }
+
+    /// <summary>Drops all further requests, because the client can read an error only after it has sent them.</summary>
+    public void DiscardRest() => discarding ??= received.DiscardAsync(socket, ct);
 
     /// <summary>Lets the client of a refused pipeline close first. Otherwise a reset could lose the error.</summary>
     public async Task FinishAsync()

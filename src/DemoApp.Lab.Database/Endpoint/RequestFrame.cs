@@ -16,6 +16,9 @@ internal sealed class RequestFrame
     /// <summary>While this returns false, only small commands are accepted, so that a stranger cannot fill the memory.</summary>
     public Func<bool> IsAuthenticated { get; init; } = static () => true;
 
+    /// <summary>The limit for a whole command.</summary>
+    public long MaxBytes { get; init; } = long.MaxValue;
+
     public int Count { get; private set; }
 
     /// <summary>Bytes of the whole command, line ends included.</summary>
@@ -93,6 +96,11 @@ internal sealed class RequestFrame
             if (length > MaxUnauthenticatedBulk && !IsAuthenticated())
             {
                 throw new RequestException("unauthenticated bulk length");
+            }
+
+            if (at + length > MaxBytes)
+            {
+                throw new RequestException($"a command may have at most {MaxBytes} bytes in this lab. Send less") { IsTooLarge = true };
             }
 
             if (data.Length - at < length + 2)
@@ -201,4 +209,8 @@ internal sealed class RequestFrame
 }
 
 /// <summary>A client sent what is no command; its connection ends after it was told so.</summary>
-internal sealed class RequestException(string what) : Exception("ERR Protocol error: " + what);
+internal sealed class RequestException(string what) : Exception("ERR Protocol error: " + what)
+{
+    /// <summary>Whether the command is valid, so that its client goes on sending it before it reads the error.</summary>
+    public bool IsTooLarge { get; init; }
+}

@@ -12,7 +12,8 @@ internal static class Retention
     public const long MaxPeerLogBytes = 128 << 20;
 
     /// <param name="needed">A peer has not seen the records after this index.</param>
-    public static void Prune(string directory, long needed)
+    /// <param name="maxPeerLogBytes">Limits the logs that are kept for that peer.</param>
+    public static void Prune(string directory, long needed, long maxPeerLogBytes = MaxPeerLogBytes)
     {
         var snapshots = VolumeFiles.Snapshots(directory);
         if (snapshots is not [var newest, ..])
@@ -21,7 +22,7 @@ internal static class Retention
         }
 
         long[] logs = [.. VolumeFiles.Logs(directory).Where(index => index <= newest)];
-        var firstLog = FindFirstLog(directory, logs, needed, MaxPeerLogBytes);
+        var firstLog = FindFirstLog(directory, logs, needed, maxPeerLogBytes);
         var keptSnapshots = 1;
         if (snapshots is [_, var previous, ..])
         {

@@ -75,13 +75,13 @@ internal sealed class Volume : IDisposable
     }
 
     /// <inheritdoc cref="Retention.Prune"/>
-    public void Prune(long needed)
+    public void Prune(long needed, long maxPeerLogBytes)
     {
         lock (deleting)
         {
             if (!isDisposed)
             {
-                Retention.Prune(Directory, needed);
+                Retention.Prune(Directory, needed, maxPeerLogBytes);
             }
         }
     }

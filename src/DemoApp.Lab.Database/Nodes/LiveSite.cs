@@ -33,6 +33,9 @@ internal sealed class LiveSite : IDisposable
 
     public CancellationToken Ended => token;
 
+    /// <inheritdoc cref="SiteSnapshots.ShortenLogAsync"/>
+    public Task ShortenLogAsync() => snapshots.ShortenLogAsync(this);
+
     /// <summary>Takes effects that a link brought; done when they are on disk, however long that is full.</summary>
     public async Task ReceiveAsync(IReadOnlyList<OutgoingRecord> records, CancellationToken ct)
     {
@@ -56,6 +59,7 @@ internal sealed class LiveSite : IDisposable
     {
         for (var next = 0; next < records.Count;)
         {
+            await ShortenLogAsync();
             var small = records.Skip(next).TakeWhile(record => !LargeRemoteWrite.Matches(record)).ToArray();
             if (small.Length > 0)
             {

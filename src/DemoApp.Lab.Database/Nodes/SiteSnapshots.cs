@@ -6,9 +6,13 @@ namespace DemoApp.Lab.Database.Nodes;
 
 /// <summary>Takes snapshots of a site's state, one at a time, onto all volumes that are live and have room.</summary>
 /// <param name="acknowledged">Returns the newest own sequence that every peer has.</param>
-internal sealed class SiteSnapshots(Func<long> acknowledged, TimeProvider time) : IDisposable
+/// <param name="maxLogBytes">Limits the log since the last snapshot, and the earlier logs that are kept for a peer.</param>
+internal sealed class SiteSnapshots(Func<long> acknowledged, long maxLogBytes, TimeProvider time) : IDisposable
 {
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMinutes(1);
+
     private readonly SemaphoreSlim one = new(1);
+    private long failedAt;
 
     /// <param name="of">The site.</param>
     /// <param name="more">A peer's state, or null. It goes to disk first, so that no restart loses what was acknowledged.</param>
@@ -17,6 +21,74 @@ internal sealed class SiteSnapshots(Func<long> acknowledged, TimeProvider time) 
     public async Task TakeAsync(LiveSite of, Snapshot? more, CancellationToken ct)
     {
         await one.WaitAsync(ct);
+        try
+        {
+            await TakeLockedAsync(of, more, ct);
+        }
+        finally
+        {
+            one.Release();
+        }
+    }
+
+    /// <summary>
+    /// Takes a snapshot if the log is too long. Writes call this first, because a fast client would fill the disk with logs between two
+    /// periodic snapshots.
+    /// </summary>
+    public Task ShortenLogAsync(LiveSite of) => IsLogTooLong(of) ? TakeForLongLogAsync(of) : Task.CompletedTask;
+
+    /// <summary>Deletes the logs that were kept for a peer, once it has caught up.</summary>
+    public async Task PruneAsync(LiveSite of, CancellationToken ct)
+    {
+        await one.WaitAsync(ct);
+        try
+        {
+            var volumes = await of.Writer.AskAsync(_ => of.Writer.Volumes.Current.ToArray());
+            await Task.Run(() => Prune(of, volumes), ct);
+        }
+        finally
+        {
+            one.Release();
+        }
+    }
+
+    public void Dispose() => one.Dispose();
+
+    private bool IsLogTooLong(LiveSite of)
+    {
+        // A database beyond its limit would otherwise be saved again after every few writes.
+        if (of.Writer.LogBytes < Math.Max(maxLogBytes, of.Writer.Primary.Replica.Used / 2))
+        {
+            return false;
+        }
+
+        var hasJustFailed = Volatile.Read(ref failedAt) is not 0 and var at && time.GetElapsedTime(at) < RetryDelay;
+        return !hasJustFailed && of.Writer.Disk.Refusal is null;
+    }
+
+    private async Task TakeForLongLogAsync(LiveSite of)
+    {
+        await one.WaitAsync(of.Ended);
+        try
+        {
+            if (IsLogTooLong(of))
+            {
+                await TakeLockedAsync(of, null, of.Ended);
+            }
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            // The writes go on while the disk takes them. The periodic snapshot logs the failure.
+            Volatile.Write(ref failedAt, time.GetTimestamp());
+        }
+        finally
+        {
+            one.Release();
+        }
+    }
+
+    private async Task TakeLockedAsync(LiveSite of, Snapshot? more, CancellationToken ct)
+    {
         try
         {
             var (head, writeState, into, changes) = await of.Writer.AskAsync(primary =>
@@ -52,26 +124,8 @@ internal sealed class SiteSnapshots(Func<long> acknowledged, TimeProvider time) 
         finally
         {
             of.Writer.Primary.Replica.Merging = null;
-            one.Release();
         }
     }
-
-    /// <summary>Deletes the logs that were kept for a peer, once it has caught up.</summary>
-    public async Task PruneAsync(LiveSite of, CancellationToken ct)
-    {
-        await one.WaitAsync(ct);
-        try
-        {
-            var volumes = await of.Writer.AskAsync(_ => of.Writer.Volumes.Current.ToArray());
-            await Task.Run(() => Prune(of, volumes), ct);
-        }
-        finally
-        {
-            one.Release();
-        }
-    }
-
-    public void Dispose() => one.Dispose();
 
     private Action<IValueSink> Freeze(Replica replica, Snapshot? more)
     {
@@ -97,7 +151,7 @@ internal sealed class SiteSnapshots(Func<long> acknowledged, TimeProvider time) 
         var needed = of.Writer.Outgoing.IndexOf(acknowledged());
         foreach (var volume in volumes)
         {
-            volume.Prune(needed);
+            volume.Prune(needed, Math.Min(maxLogBytes, Retention.MaxPeerLogBytes));
         }
     }
 }

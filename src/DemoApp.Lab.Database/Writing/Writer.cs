@@ -24,6 +24,7 @@ internal sealed partial class Writer : IDisposable
     private readonly ILogger logger;
     private readonly Action<Exception> failed;
     private bool ended;
+    private long logBytes;
 
     /// <param name="primary">Driven by this writer alone.</param>
     /// <param name="volume">The one that the state was read from.</param>
@@ -48,6 +49,9 @@ internal sealed partial class Writer : IDisposable
 
     /// <summary>Only for code that runs by <see cref="AskAsync{T}"/>.</summary>
     public LiveVolumes Volumes => commit.Volumes;
+
+    /// <summary>The size of the log since the last snapshot, as of the last batch. Any thread may read it.</summary>
+    public long LogBytes => Volatile.Read(ref logBytes);
 
     public LogBuilder Records => commit.Records;
 
@@ -194,6 +198,7 @@ internal sealed partial class Writer : IDisposable
             commit.GiveUp();
         }
 
+        Volatile.Write(ref logBytes, Volumes.LogBytes);
         Primary.Blocked.Notify(failure is null ? null : DiskState.FormatRefusal(failure));
         return failure;
     }

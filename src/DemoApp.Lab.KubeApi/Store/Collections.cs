@@ -9,6 +9,10 @@ internal sealed class Collections
 {
     private readonly Dictionary<string, SortedDictionary<string, JsonObject>> byId = [];
     private readonly OwnerIndex owners = new();
+    private readonly Dictionary<(string Id, string Key), long> sizes = [];
+
+    /// <summary>The sum of <see cref="ObjectSize.Estimate"/> over all objects.</summary>
+    public long Bytes { get; private set; }
 
     public SortedDictionary<string, JsonObject> this[ResourceType type] => this[IdOf(type)];
 
@@ -30,6 +34,9 @@ internal sealed class Collections
         Remove(id, key);
         this[id][key] = obj;
         owners.Add(id, key, obj);
+        var size = ObjectSize.Estimate(obj);
+        sizes[(id, key)] = size;
+        Bytes += size;
     }
 
     public void Remove(string id, string key)
@@ -37,6 +44,8 @@ internal sealed class Collections
         if (this[id].Remove(key, out var before))
         {
             owners.Remove(id, key, before);
+            sizes.Remove((id, key), out var size);
+            Bytes -= size;
         }
     }
 

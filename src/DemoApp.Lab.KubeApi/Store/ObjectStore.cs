@@ -58,6 +58,9 @@ internal sealed class ObjectStore : IDisposable
 
     public long Version => Interlocked.Read(ref version);
 
+    /// <inheritdoc cref="Collections.Bytes"/>
+    public long Bytes => Exclusively(() => objects.Bytes);
+
     /// <summary>The version of the latest change of any object of a type; 0 when there was none.</summary>
     public long VersionOf(ResourceType type)
     {

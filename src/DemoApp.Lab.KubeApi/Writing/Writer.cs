@@ -16,6 +16,7 @@ internal sealed class Writer(ApiCluster cluster)
     private readonly Admission admission = new(cluster);
     private readonly Deletion deletion = new(cluster);
     private readonly Escalation escalation = new(cluster);
+    private readonly MemoryQuota quota = new(cluster);
 
     public async Task AnswerAsync(HttpContext http, ApiPath path, CancellationToken ct)
     {
@@ -77,6 +78,7 @@ internal sealed class Writer(ApiCluster cluster)
             escalation.Check(user, path.Type, null, made);
             CallHook(http, path.Type, null, made);
             own(made);
+            quota.Check(http.Request, path.Type, null, made);
             if (!options.DryRun)
             {
                 return cluster.Store.Create(path.Type, made);
@@ -174,6 +176,7 @@ internal sealed class Writer(ApiCluster cluster)
             escalation.Check(http.Features.Get<UserInfo>()!, path.Type, before, after);
             CallHook(http, path.Type, before, after);
             own(after);
+            quota.Check(http.Request, path.Type, before, after);
             last = Admission.LetsGo(path.Type, after) ? after : null;
             return last is null ? after : null;
         }

@@ -44,8 +44,14 @@ public sealed class LabOptions
     /// </summary>
     public int? RestApiPort { get; set; }
 
-    /// <summary>The memory limit of testdb in each cluster, such as 256MB, unless its REDB sets one.</summary>
-    public string TestdbMemory { get; set; } = "256MB";
+    /// <summary>
+    /// The memory limit of testdb in each cluster, such as 64MB, which its REDB can only lower. Without it, the limit is 256MB, and the
+    /// REDB can raise it to 1GB.
+    /// </summary>
+    public string? TestdbMemory { get; set; }
+
+    /// <summary>The memory that the objects of each of the lab's own API servers may take.</summary>
+    public string ObjectMemory { get; set; } = "1GB";
 
     /// <summary>Whether testdb accepts keys of several hash slots in one command, transaction or script.</summary>
     public LabSlots TestdbSlots { get; set; } = LabSlots.Strict;

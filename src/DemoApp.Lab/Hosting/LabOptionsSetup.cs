@@ -41,7 +41,8 @@ internal sealed partial class LabOptionsSetup(IConfigurationSection section, str
             }
         }
 
-        options.TestdbMemory = SizeUnit().Replace(options.TestdbMemory.Trim(), unit => $"{unit.Groups[1]}B".ToUpperInvariant());
+        options.TestdbMemory = options.TestdbMemory is null ? null : NormalizeSize(options.TestdbMemory);
+        options.ObjectMemory = NormalizeSize(options.ObjectMemory);
         options.DataDirectory = Resolve(options.DataDirectory);
         options.Kubeconfig = string.IsNullOrEmpty(options.Kubeconfig) ? null : Resolve(options.Kubeconfig);
         options.NodeAddress = string.IsNullOrEmpty(options.NodeAddress) ? null : options.NodeAddress;
@@ -58,7 +59,8 @@ internal sealed partial class LabOptionsSetup(IConfigurationSection section, str
         Check(nameof(options.DataDirectory), IsPath(options.DataDirectory), "a folder");
         Check(nameof(options.Reset), true, "true or false");
         Check(nameof(options.Bootstrap), true, "true or false");
-        Check(nameof(options.TestdbMemory), MemorySize.Parse(options.TestdbMemory) is not null, MemorySize.Allowed);
+        Check(nameof(options.TestdbMemory), options.TestdbMemory is null || IsSize(options.TestdbMemory), MemorySize.Allowed);
+        Check(nameof(options.ObjectMemory), IsSize(options.ObjectMemory), MemorySize.Allowed);
         Check(nameof(options.NodeAddress), options.NodeAddress is null || IsHost(options.NodeAddress), "an IP address of this machine");
         // The lab's own clusters start from an image that has testdb. Linkerd would name the federated Service after the database.
         Check(
@@ -114,6 +116,10 @@ internal sealed partial class LabOptionsSetup(IConfigurationSection section, str
     }
 
     /// <summary>Matches the units of Kubernetes and Redis (512Mi, 512MiB, 512m), which all count as Redis Enterprise's 512MB.</summary>
+    private static bool IsSize(string text) => MemorySize.Parse(text) is not null;
+
+    private static string NormalizeSize(string text) => SizeUnit().Replace(text.Trim(), unit => $"{unit.Groups[1]}B".ToUpperInvariant());
+
     [GeneratedRegex(" ?([kmg])i?b?$", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex SizeUnit();
 

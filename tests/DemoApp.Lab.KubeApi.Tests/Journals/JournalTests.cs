@@ -104,6 +104,21 @@ public sealed class JournalTests : IDisposable
     }
 
     [Fact]
+    public async Task Journal_OfALargeObjectThatChangesOften_IsRewritten()
+    {
+        var text = new string('x', 1 << 20);
+        using var store = new ObjectStore(path: Path);
+        store.Create(Maps, Map("large", text));
+
+        for (var i = 0; i < 20; i++)
+        {
+            store.Update(Maps, "redis", "large", map => Changed(map, $"{i}{text}"));
+        }
+
+        await Until.SeenAsync("a short journal", () => new FileInfo(Path).Length, length => length < 10 << 20);
+    }
+
+    [Fact]
     [FullTier("It writes thousands of objects to disk.")]
     public void Journal_OfManyObjects_IsRewrittenInProportionAndLosesNone()
     {

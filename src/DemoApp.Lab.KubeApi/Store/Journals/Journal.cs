@@ -14,6 +14,9 @@ internal sealed partial class Journal : IDisposable
     /// </summary>
     private const int Slack = 20_000;
 
+    /// <summary>The same in bytes, for large objects that change often.</summary>
+    private const long SlackBytes = 16 << 20;
+
     /// <summary>What a rewrite leaves free on the disk for those who write meanwhile.</summary>
     private const int Spare = 4 << 20;
 
@@ -23,13 +26,13 @@ internal sealed partial class Journal : IDisposable
     private readonly JournalDisk disk;
     private readonly CancellationTokenSource stop = new();
     private int lines;
-    private int rewriteAt;
+    private JournalSize rewriteAt;
     private Task rewriting = Task.CompletedTask;
 
     private Journal(string path, JournalContent content, JournalDisk disk)
     {
         (this.path, this.disk, file) = (path, disk, new(path, content.End));
-        (lines, rewriteAt) = (content.Lines, RewriteAfter(content.LiveLines.Count));
+        (lines, rewriteAt) = (content.Lines, RewriteAfter(content.LiveLines));
     }
 
     /// <summary>Opens a file for more, and makes it if there is none. Damaged lines are left out, and kept in a copy.</summary>
@@ -44,7 +47,7 @@ internal sealed partial class Journal : IDisposable
         {
             if (DamagedFile.Backup(path, time.GetUtcNow()) is not { } copy)
             {
-                journal.rewriteAt = int.MaxValue;
+                journal.rewriteAt = new(int.MaxValue, long.MaxValue);
                 Log.DamagedAndLeft(logger, path, content.Damaged, content.Lines);
                 return journal;
             }
@@ -73,7 +76,8 @@ internal sealed partial class Journal : IDisposable
             {
                 throw disk.Refused(e);
             }
-            if (++lines > rewriteAt && rewriting.IsCompleted)
+            lines++;
+            if ((lines > rewriteAt.Lines || file.Length > rewriteAt.Bytes) && rewriting.IsCompleted)
             {
                 rewriting = Task.Run(Rewrite);
             }
@@ -91,7 +95,8 @@ internal sealed partial class Journal : IDisposable
         stop.Dispose();
     }
 
-    private static int RewriteAfter(int kept) => (2 * kept) + Slack;
+    private static JournalSize RewriteAfter(IReadOnlyList<JournalLine> kept) =>
+        new((2 * kept.Count) + Slack, (2 * kept.Sum(line => (long)line.Length)) + SlackBytes);
 
     /// <summary>Leaves out the lines that no longer matter. Writers wait only while the new file takes the old one's place.</summary>
     private void Rewrite()
@@ -101,7 +106,7 @@ internal sealed partial class Journal : IDisposable
         lock (gate)
         {
             // If it fails it is not tried again at once.
-            (end, counted, rewriteAt) = (file.Length, lines, lines + Slack);
+            (end, counted, rewriteAt) = (file.Length, lines, new(lines + Slack, file.Length + SlackBytes));
         }
         try
         {
@@ -123,7 +128,7 @@ internal sealed partial class Journal : IDisposable
             {
                 CatchUp(copy, end);
                 file.ReplaceBy(copy);
-                (lines, rewriteAt) = (kept.Count + lines - counted, RewriteAfter(kept.Count));
+                (lines, rewriteAt) = (kept.Count + lines - counted, RewriteAfter(kept));
             }
         }
         catch (Exception e) when (DiskProblems.IsDiskError(e) || stop.IsCancellationRequested)
@@ -143,6 +148,8 @@ internal sealed partial class Journal : IDisposable
         copy.Add(from, now - from);
         return now;
     }
+
+    private readonly record struct JournalSize(int Lines, long Bytes);
 
     private static partial class Log
     {

@@ -9,7 +9,8 @@ namespace DemoApp.Lab.Hosting.Apis;
 /// Refuses what Chaos Mesh's webhook refuses and what would make kubectl hang, and warns about changes that the lab does not act on.
 /// </summary>
 /// <param name="rec">The name of the one rec that the lab's operator runs.</param>
-internal sealed class LabAdmission(string rec)
+/// <param name="maxMemory">The highest memory limit of testdb, in bytes.</param>
+internal sealed class LabAdmission(string rec, long maxMemory)
 {
     private const string Namespace = KubeconfigFile.Namespace;
 
@@ -64,12 +65,12 @@ internal sealed class LabAdmission(string rec)
         return null;
     }
 
-    private static string? ExplainMemory(JsonNode? spec)
+    private string? ExplainMemory(JsonNode? spec)
     {
         var size = $"{spec?["memorySize"]}";
-        if (MemorySize.IsTooLarge(size))
+        if (MemorySize.IsTooLarge(size) || MemorySize.Parse(size) > maxMemory)
         {
-            return $"spec.memorySize is {size}, but the lab sets the limit to its maximum, {MemorySize.Format(MemorySize.Max)}.";
+            return $"spec.memorySize is {size}, but the lab sets the limit to its maximum, {MemorySize.Format(maxMemory)}.";
         }
         if (size.Length > 0 && MemorySize.Parse(size) is null)
         {

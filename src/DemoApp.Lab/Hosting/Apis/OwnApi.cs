@@ -18,7 +18,7 @@ internal sealed class OwnApi : IClusterApi
     public OwnApi(
         LabPlan plan, LabApiPlan.Own own, LabClusterAddress address, ContainerRuntime containers, AuditLog audit, ILoggerFactory loggers)
     {
-        var authority = plan.Authority;
+        var (authority, memory) = (plan.Authority, MemoryLimits.From(plan.Options));
         // Whoever has a download can read the invitation's Secret, so it must not hold a token that outlives the passcode.
         invitation = KubeconfigFile.Compose([address], KubeconfigFile.GetServer, authority.AuthorityPem, plan.DownloadTokens);
         server = new(
@@ -35,7 +35,10 @@ internal sealed class OwnApi : IClusterApi
                 DownloadToken = plan.DownloadTokens.Presenter,
                 DownloadViewerToken = plan.DownloadTokens.Viewer,
                 ServiceAccountKey = authority.ServiceAccountKey,
-                AdmissionHook = new LabAdmission(address.Name).Review,
+                ObjectMemory = memory.Objects,
+                // The console's operations, and with them the reset, must work while the API server is full.
+                ExemptUserAgent = "DemoApp/",
+                AdmissionHook = new LabAdmission(address.Name, memory.MaxTestdb).Review,
                 ExplainEmptyList = LabAdmission.ExplainEmptyList,
                 Audit = audit.Add,
                 PodExec = containers.Exec,

@@ -8,6 +8,10 @@ namespace DemoApp.Lab.Hosting.Checkpoints;
 internal sealed class AuditLog(string cluster, TimeProvider time)
 {
     private const int MaxWrites = 1000;
+
+    /// <summary>Writes wait here until a drill takes them, so each must be small. Its timeline shows far less of one.</summary>
+    private const int MaxFields = 50, MaxValueLength = 300;
+
     private const string LastApplied = "metadata.annotations.kubectl.kubernetes.io/last-applied-configuration";
 
     private readonly Channel<ClientWrite> writes =
@@ -54,10 +58,10 @@ internal sealed class AuditLog(string cluster, TimeProvider time)
         }
         foreach (var (path, value) in now.Except(old))
         {
-            fields[path] = isSecret ? "(hidden)" : value;
+            fields[path] = isSecret ? "(hidden)" : value?[..Math.Min(value.Length, MaxValueLength)];
         }
 
         fields.Remove(LastApplied);
-        return fields;
+        return fields.Take(MaxFields).ToDictionary(StringComparer.Ordinal);
     }
 }

@@ -1,6 +1,5 @@
 using System.Net;
 using DemoApp.Lab.Controllers;
-using DemoApp.Lab.Controllers.Databases;
 using DemoApp.Lab.Database;
 using DemoApp.Lab.Hosting.Data;
 using DemoApp.Lab.Network;
@@ -26,11 +25,13 @@ internal sealed class LabNode : IAsyncDisposable
         (state, bootstraps, this.time) = (plan.Directory.StateOf(name), plan.Options.Bootstrap, time);
         var directory = plan.Directory.OfCluster(name);
         record = new(Path.Combine(directory, "running"));
+        var memory = MemoryLimits.From(plan.Options);
         var options = new SiteDatabaseOptions
         {
             Site = name,
             Directory = directory,
-            Memory = MemorySize.Parse(plan.Options.TestdbMemory)!.Value,
+            Memory = memory.Testdb,
+            MaxMemory = memory.MaxTestdb,
             Password = plan.Options.TestdbPassword,
             StrictSlots = plan.Options.TestdbSlots == LabSlots.Strict,
             FindOrigin = network.Connections.FindOrigin,

@@ -14,7 +14,7 @@ namespace DemoApp.Tests.Features.Operations;
 [CiTier]
 public sealed class FullDatabaseTests : IAsyncLifetime
 {
-    private readonly RunningApplication program = new("--Lab:TestdbMemory=1MB");
+    private readonly RunningApplication program = new("--Lab:TestdbMemory=4MB");
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
@@ -31,6 +31,7 @@ public sealed class FullDatabaseTests : IAsyncLifetime
         await database.StringSetAsync("myapp:setting", "1");
         using var client = program.Client(presenter: true);
 
+        await SetMemoryAsync("1MB");
         await FillWithCartsAsync(client, database);
         await WaitForSuccessAsync(client, await ResetAsync(client));
         Assert.True(await database.KeyExistsAsync("myapp:setting"));
