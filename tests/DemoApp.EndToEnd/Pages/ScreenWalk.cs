@@ -20,6 +20,8 @@ public sealed class ScreenWalk : IAsyncDisposable
     /// <summary>Gives the stage its QR code. Nothing connects to it.</summary>
     public const string PublicAddress = "--Stage:Address=https://shop.example.com/";
 
+    public const string Team = "--Workshop:Team=team-4";
+
     /// <summary>A walk runs only if one of its scenes is to be recorded.</summary>
     internal static readonly Dictionary<string, string[]> ScenesByWalk = new()
     {
@@ -37,6 +39,7 @@ public sealed class ScreenWalk : IAsyncDisposable
         [nameof(EmergencyStop_AndThenADrill_ReachTheirScenes)] = ["emergency-stop", "drill"],
         [nameof(Drill_WithHintsAndFindings_ReachesEachScene)] =
             ["drill-idle", "drill-preparing", "drill-hints", "drill-revealed", "drill-debrief"],
+        [nameof(Handout_OfATeam_ReachesEachScene)] = ["workshop-connect", "workshop-fail-over", "workshop-second-drill"],
         [nameof(Setup_WithAWarningAndAFailure_ReachesItsScene)] = ["setup-problems"],
         [nameof(Break_ThatTimesOut_ReachesItsScene)] = ["desk-failed-operation"],
         [nameof(Outage_InAnEmptyRoom_ReachesEachScene)] = ["empty-room-start", "empty-room-ending", "empty-room-lesson-result"],
@@ -126,6 +129,30 @@ public sealed class ScreenWalk : IAsyncDisposable
         await drill.RunAsync(string.Join('\n', hints[2]!["commands"]!.AsArray()));
         await drill.EndedAsync();
         await recorder.RecordAsync("drill-debrief");
+        AssertFinished();
+    }
+
+    [Fact]
+    public async Task Handout_OfATeam_ReachesEachScene()
+    {
+        await SelectScenesAsync();
+        await OpenAsync(await DemoProgram.StartAsync("0.05", Team));
+        var step = console.Locator("#guide [aria-current=step]");
+        await recorder.RecordAsync("workshop-connect");
+
+        (await lab.BreakByKubectlAsync()).Succeeded();
+        await Expect(step).ToHaveTextAsync("Fail over");
+        await RecordAsync("workshop-fail-over", shop: "Silent");
+
+        await lab.RecoverDatabaseAsync();
+        await Expect(step).ToHaveTextAsync("First drill");
+        await AwaitEndOfRunAsync();
+        await PlayedDrill.BeginAsync(lab, incident: 6);
+        await lab.DoAsync(Requests.Reset);
+        await Expect(step).ToHaveTextAsync("Second drill");
+        await Until.SeenAsync(
+            "the restored lab", () => lab.Http.GetStringAsync("/api/v1/drill"), view => !(bool)JsonNode.Parse(view)!["restoring"]!);
+        await RecordEndingAsync("workshop-second-drill");
         AssertFinished();
     }
 
@@ -347,10 +374,12 @@ public sealed class ScreenWalk : IAsyncDisposable
     /// <summary>A report's figures can change until its run has ended.</summary>
     private async Task RecordEndingAsync(string scene)
     {
-        await Until.SeenAsync(
-            "the end of the run", () => lab.Http.GetStringAsync("/api/v1/report"), report => JsonNode.Parse(report)!.Status() == "ended");
+        await AwaitEndOfRunAsync();
         await RecordAsync(scene, shop: "Serving");
     }
+
+    private async Task AwaitEndOfRunAsync() => await Until.SeenAsync(
+        "the end of the run", () => lab.Http.GetStringAsync("/api/v1/report"), report => JsonNode.Parse(report)!.Status() == "ended");
 
     private async Task RecordResultAsync(string scene)
     {

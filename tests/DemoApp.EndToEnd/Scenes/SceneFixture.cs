@@ -54,7 +54,12 @@ public sealed class SceneFixture : IAsyncDisposable
 
     private async Task<(DemoProgram Program, ScenePlayer Player)> GetRendererAsync(string scene)
     {
-        var name = scene.StartsWith("plain-redis", StringComparison.Ordinal) ? scene : "lab";
+        var name = scene.Split('-')[0] switch
+        {
+            "plain" => scene,
+            "workshop" => "workshop",
+            _ => "lab",
+        };
         if (!renderers.TryGetValue(name, out var renderer))
         {
             browsers ??= await Browsers.StartAsync();
@@ -74,6 +79,8 @@ public sealed class SceneFixture : IAsyncDisposable
                 // The system accepts the connections, and nobody reads them.
                 silentPort.Start();
                 return await StartFailingAsync($"{silentPort.LocalEndpoint}", 504);
+            case "workshop":
+                return await DemoProgram.StartAsync("0.05", ScreenWalk.Team);
             default:
                 return await DemoProgram.StartAsync("0.05", ScreenWalk.PublicAddress, "--Audience:Refresh=2");
         }

@@ -2,6 +2,7 @@
 // The controls that only a presenter gets. This module loads after sign-in, so that other visitors do not download it.
 import { createAudienceLine } from "../shared/audience.js";
 import { createGuideControls } from "./guide/controls.js";
+import { createTeamControls } from "./guide/team-controls.js";
 import { createRefreshRate } from "./shop/refresh-rate.js";
 import { createSetupCheck } from "./views/setup-check.js";
 
@@ -13,19 +14,21 @@ import { createSetupCheck } from "./views/setup-check.js";
  */
 export function createPresenter(hosts, handlers) {
   const rate = createRefreshRate(), signInHint = Array.from(hosts.setup.children);
+  // A team has no room of phones, and causes its outage with kubectl.
+  const team = hosts.guide.dataset.handout ? createTeamControls(hosts, handlers) : null;
   // A plain Redis has no operations, and the server renders its guide.
-  const controls = document.body.dataset.plain ? null : createGuideControls(hosts, handlers);
-  hosts.room.replaceChildren(createAudienceLine(), rate.element);
+  const controls = team || document.body.dataset.plain ? null : createGuideControls(hosts, handlers);
+  if (team === null) hosts.room.replaceChildren(createAudienceLine(), rate.element);
   hosts.setup.replaceChildren(createSetupCheck());
   return {
     controls,
     /** @param {Feed} feed @param {import("./guide/model.js").Room} room @param {import("./guide/model.js").GuideModel} model */
     show(feed, room, model) {
-      controls?.show(feed, room, model);
+      (team ?? controls)?.show(feed, room, model);
       rate.show(feed);
     },
     remove() {
-      controls?.remove();
+      (team ?? controls)?.remove();
       hosts.room.replaceChildren();
       hosts.setup.replaceChildren(...signInHint);
     },

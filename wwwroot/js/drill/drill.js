@@ -14,6 +14,7 @@ import { pollWhileVisible } from "../shared/visible-poll.js";
 import { conditionLists } from "./conditions.js";
 import { commandList, debriefParts } from "./debrief.js";
 import { leadOf } from "./drill-words.js";
+import { showEarlierDebrief, showEarlierDrills } from "./earlier-drills.js";
 import { findOwn, rememberFinding, verdictParts } from "./verdict.js";
 
 /** @import { Call, Drill, Round } from "../../../tests/checks/types/api.js" */
@@ -52,7 +53,9 @@ live = subscribe({
     show();
   },
 });
-pollWhileVisible(document.body, poll, POLL_MS);
+const earlier = new URLSearchParams(location.search).get("debrief");
+if (earlier === null) pollWhileVisible(document.body, poll, POLL_MS);
+else void showEarlierDebrief(earlier, { headline: part("headline"), lead: part("lead"), debrief: part("debrief") });
 
 async function poll() {
   const isHidden = live?.feed.hiddenMode;
@@ -82,6 +85,7 @@ async function act(send) {
 }
 
 function show() {
+  showEarlierDrills(part("earlier"), live?.feed.progress?.drills ?? []);
   if (drill === null || live === null) return;
   const feed = live.feed, isRunning = drill.status === "running", isPreparing = drill.status === "preparing";
   const isOpen = isRunning || (feed.hiddenMode && !isPreparing && !drill.restoring);

@@ -122,6 +122,11 @@ export function getDrill() {
   return call("/api/v1/drill", {});
 }
 
+/** @param {string} id A drill in the team's progress. @returns {Call<import("../../../tests/checks/types/api.js").Debrief>} */
+export function getDebrief(id) {
+  return call(`/api/v1/progress/drills/${encodeURIComponent(id)}`, {});
+}
+
 /** @returns {Call<Drill>} */
 export function takeHint() {
   return call("/api/v1/drill/hints", { method: "POST" });

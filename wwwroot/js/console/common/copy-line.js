@@ -21,15 +21,30 @@ export function showCopyLines(parent, commands, label, visible = 2) {
   parent.replaceChildren(...boxes, el("details.copy-more", { open }, summary, el("div.copy-lines", {}, ...rest)));
 }
 
+/** Gives each word its own box, so that a line never breaks inside --patch. @param {string} command */
+export function wordBoxes(command) {
+  return command.split(" ").flatMap((word, i) => [i > 0 ? " " : "", el("span", {}, word)]);
+}
+
 /** @param {string} command @param {string} label */
 function createCopyLine(command, label) {
-  // Each word gets its own box, so that a line never breaks inside --patch.
-  const code = el("code", {}, ...command.split(" ").flatMap((word, i) => [i > 0 ? " " : "", el("span", {}, word)]));
-  const button = el("button.copy", { type: "button", "aria-label": `Copy ${label}`, onclick: copy }, "Copy");
-  const status = el("span.visually-hidden", { role: "status" });
+  const code = el("code", {}, ...wordBoxes(command));
+  const button = el("button.copy", { type: "button", "aria-label": `Copy ${label}`, onclick: () => copy(command) }, "Copy");
+  const { copy, status } = createCopier(button, code);
+  return el("div.copy-line", {}, code, button, status);
+}
+
+/**
+ * Copies a text, and says so for a moment on the button, and in `status` for a screen reader.
+ * @param {HTMLElement} button
+ * @param {HTMLElement} code It shows the text.
+ */
+export function createCopier(button, code) {
+  const status = el("span.visually-hidden", { role: "status" }), label = button.textContent;
   let timer = 0;
 
-  async function copy() {
+  /** @param {string} command */
+  async function copy(command) {
     let feedback = "Copied";
     try {
       await navigator.clipboard.writeText(command);
@@ -41,8 +56,8 @@ function createCopyLine(command, label) {
     setText(button, feedback);
     setText(status, feedback);
     clearTimeout(timer);
-    timer = setTimeout(() => { setText(button, "Copy"); setText(status, ""); }, FEEDBACK_MS);
+    timer = setTimeout(() => { setText(button, label); setText(status, ""); }, FEEDBACK_MS);
   }
 
-  return el("div.copy-line", {}, code, button, status);
+  return { copy, status };
 }

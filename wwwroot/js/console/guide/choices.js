@@ -11,7 +11,7 @@ import { currentAct, isTold } from "../../shared/story.js";
 /**
  * @typedef {object} Choices
  * @property {Panel | null} panel
- * @property {string | null} lesson the id of the lesson whose text was asked for
+ * @property {string | null} lesson the id of the lesson, or of a team's step, whose text was asked for
  * @property {boolean} hasDialog whether a plan waits for its confirmation
  * @property {string} position where the guide was when the choices were last updated
  * @property {number} failedAt when the latest failure that this browser has seen began, in milliseconds
@@ -29,7 +29,8 @@ export const NO_CHOICES = { panel: null, lesson: null, hasDialog: false, positio
  */
 export function updateChoices(choices, feed, { story, isOnTop }) {
   const { screen, guide } = feed.outage, act = story !== null && isTold(story) ? currentAct(story) : null;
-  const next = { ...choices, position: `${screen} ${guide?.current} ${act}`, failedAt: Math.max(choices.failedAt, ...failureTimes(feed)) };
+  const position = feed.progress?.step ?? `${screen} ${guide?.current} ${act}`;
+  const next = { ...choices, position, failedAt: Math.max(choices.failedAt, ...failureTimes(feed)) };
   if (next.position !== choices.position) {
     next.lesson = null;
     // A form is kept for whoever fills it in, unless it hides the lines or the button of a talk.

@@ -30,11 +30,11 @@ export function createEntryList(host, { panel, links, onSelect }) {
 
   return {
     /** After a talk the list is folded. Then, and in a strip, no entry holds the panel. @param {import("./model.js").GuideModel} model */
-    show({ entries, mode, panel: openPanel, isStrip }) {
+    show({ entries, mode, panel: openPanel, isStrip, team }) {
       const { open, note } = entries, isFolded = mode === "finale" && openPanel !== "more";
       const focused = document.activeElement, all = [...entries.steps, ...entries.lessons];
       const items = [
-        ...keyed(steps, entries.steps.map(({ id }) => id), (id) => createItem(id === "ending")),
+        ...keyed(steps, entries.steps.map(({ id }) => id), (id) => createItem(id === "ending" || team !== null)),
         ...keyed(lessons, entries.lessons.map(({ id }) => id), () => createItem(true)),
       ].map(({ node }) => node);
       fold.hidden = !isFolded;

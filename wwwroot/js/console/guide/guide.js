@@ -23,6 +23,7 @@ export function createGuide(hosts, { onChange, onReopen }) {
   const panel = el("div.entry-panel", {}, el("div.guide-words", {}, caption, toOverview, advice), controls);
   const list = createEntryList(hosts.entries, { panel, links, onSelect });
   const [headline, failure] = hosts.announcements.children;
+  const handout = hosts.guide.dataset.handout ? JSON.parse(hosts.guide.dataset.handout) : undefined;
   let choices = NO_CHOICES;
 
   /** @param {Partial<typeof choices>} choice */
@@ -63,13 +64,14 @@ export function createGuide(hosts, { onChange, onReopen }) {
       const { failedAt } = choices;
       choices = updateChoices(choices, feed, { story: room.story, isOnTop: browser.isOnTop });
       if (browser.isOnTop && choices.failedAt > failedAt) closeFolds(hosts.guide);
-      const model = guideOf(feed, room, { ...browser, choices });
+      const model = guideOf(feed, room, { ...browser, choices, handout });
       const { mode, panel: openPanel, filled, isStrip } = model;
       Object.assign(hosts.guide.dataset, { mode, panel: openPanel ?? "none", filled: filled ?? "none", form: isStrip ? "strip" : "list" });
       hosts.guide.toggleAttribute("data-spoken", model.isSpoken);
+      hosts.guide.toggleAttribute("data-team", model.team !== null);
       showWords(model, lost);
-      // The links lead to the outage, and a strip does not show that beside a lesson.
-      links.hidden = report === null || (isStrip && room.lesson !== null);
+      // The links lead to the outage, and a strip does not show that beside a lesson. A team has them in its results.
+      links.hidden = report === null || model.team !== null || (isStrip && room.lesson !== null);
       if (report !== null) [replay.href, open.href] = [rooted(`/replay/${report.id}`), rooted(`/report/${report.id}`)];
       list.show(model);
       return model;

@@ -4,6 +4,7 @@ import { forwardCommand, forwardLine, isFinale, nextLesson } from "../../shared/
 import { forwardCommand as storyCommand, isTold, nextLine } from "../../shared/story.js";
 import { scriptOf } from "../talk/script.js";
 import { guideWords, lessonNote } from "./guide-words.js";
+import { teamGuideOf } from "./team-model.js";
 
 /** @import { Action, Ending, Feed, Guide, GuideEntry, Lesson, Story } from "../../../../tests/checks/types/api.js" */
 /** @import { Choices, Panel } from "./choices.js" */
@@ -22,6 +23,7 @@ import { guideWords, lessonNote } from "./guide-words.js";
  * @property {Choices} choices
  * @property {boolean} isPresenter
  * @property {import("../talk/script.js").Speaker | null} speaker null until the presenter's controls have loaded
+ * @property {import("./team-model.js").HandoutStep[]} [handout] Only a team's lab has it.
  * @property {boolean} isOnTop whether the guide lies above the view, because it has no room at its side
  */
 /**
@@ -38,8 +40,29 @@ const NO_STEP = { advice: "", label: "", press: null };
 /** @type {Record<Panel, Filled | null>} */
 const FILLED_IN_PANEL = { more: null, other: "form", rehearsal: "rehearse", checklist: "talk" };
 
+/** In a team's lab, the handout takes the place of the outage's steps. @param {Feed} feed @param {Room} room @param {Browser} browser */
+export function guideOf(feed, room, browser) {
+  const model = outageGuideOf(feed, room, browser), { handout, choices, isPresenter } = browser;
+  if (!feed.progress || !handout) return { ...model, team: null };
+
+  const parts = teamGuideOf(feed, feed.progress, { handout, selected: choices.lesson, caption: room.caption });
+  /** @type {Pick<typeof model, "mode" | "filled">} */
+  const signedIn = { mode: "desk", filled: choices.hasDialog ? "dialog" : "step" };
+  return {
+    ...model,
+    ...(isPresenter ? signedIn : {}),
+    ...parts,
+    isSpoken: false,
+    showsCaption: true,
+    showsFigures: false,
+    hasResult: false,
+    step: NO_STEP,
+    announcement: { ...model.announcement, headline: parts.words.headline },
+  };
+}
+
 /** @param {Feed} feed @param {Room} room @param {Browser} browser */
-export function guideOf(feed, room, { choices, isPresenter, speaker, isOnTop }) {
+function outageGuideOf(feed, room, { choices, isPresenter, speaker, isOnTop }) {
   const { guide, lessons: menu, screen } = feed.outage, { story, lesson, ending } = room;
   const isAtEnding = screen !== "Live" && Boolean(menu);
   const preview = guide?.lessons.find(({ id }) => isPresenter && isAtEnding && id === choices.lesson) ?? null;

@@ -8,15 +8,16 @@ import { createPlanner } from "./planner.js";
 
 /** @import { Action, Feed, OperationRequest } from "../../../../tests/checks/types/api.js" */
 
-/** @param {{ onToggle: (isOpen: boolean) => void }} options */
-export function createActionDialog({ onToggle }) {
+/** @param {{ onToggle: (isOpen: boolean) => void, warning?: string }} options With a `warning`, every action gets the dialog. */
+export function createActionDialog({ onToggle, warning = "" }) {
   /** @type {OperationRequest | null} */
   let request = null;
   let isLab = false, isUnderWay = false, isBusy = false, isAbandoned = false;
   const planner = createPlanner("action", { request: () => request, onPlan() {}, render });
   const title = el("h2", { id: "action-title" }), confirm = el("button.button", { type: "submit" });
   const cancel = el("button.button-quiet", { type: "button", autofocus: true, onclick: () => dialog.close() }, "Cancel");
-  const form = el("form.act-body", { onsubmit }, title, planner.reasons, planner.effects, planner.guard, planner.error,
+  const note = warning ? el("p", {}, el("strong", {}, warning)) : null;
+  const form = el("form.act-body", { onsubmit }, title, note, planner.reasons, planner.effects, planner.guard, planner.error,
     el("div.dialog-buttons", {}, cancel, controls("div", confirm)));
   /** @type {HTMLDialogElement} */
   const dialog = el("dialog.action-dialog", { "aria-labelledby": "action-title", onclose }, form);
@@ -42,7 +43,7 @@ export function createActionDialog({ onToggle }) {
   async function run(action) {
     const chosen = await choose(action);
     const isReset = action.request.kind === "reset";
-    const isRoutine = isLab && !(isReset && isUnderWay) && chosen.plan !== null && !chosen.plan.warnings?.length;
+    const isRoutine = isLab && !warning && !(isReset && isUnderWay) && chosen.plan !== null && !chosen.plan.warnings?.length;
     const response = isRoutine ? await startOperation(chosen.request) : null;
     if (response?.ok) return response.body.id ?? null;
     if (isAbandoned) return null;

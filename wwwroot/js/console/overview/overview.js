@@ -48,7 +48,8 @@ export function createOverview(hosts, onAction) {
       const showsEndpoints = feed.outage.phase === "FailingOver" && cluster?.route.service !== GROUP && !feed.hiddenMode;
       federated.show(showsEndpoints ? cluster?.federated : null);
       actions.show(feed, hasButtons);
-      diagram.update(feed, now, { stale: lost, visits: lesson?.visits, desk: { hasButtons } });
+      // A team is signed in, so its feed has the cause that it has to find.
+      diagram.update(feed, now, { stale: lost, concealed: feed.progress?.isDrilling, visits: lesson?.visits, desk: { hasButtons } });
       if (report !== null && lesson === null) bands.showRun(report, feed.outage.ending?.cluster ?? "");
       else bands.update(feed, now, { stale: lost });
     },

@@ -1,0 +1,89 @@
+using System.Net;
+using System.Text;
+using System.Text.Json.Nodes;
+using DemoApp.EndToEnd.Running;
+using Xunit;
+
+namespace DemoApp.EndToEnd.Deployment.Workshop;
+
+[Collection(typeof(MostlyWaiting))]
+public sealed class ProgressTests
+{
+    private const string Address = "/api/v1/progress", Team = "--Workshop:Team=team-3";
+
+    [Fact]
+    public async Task Progress_ThroughAnOutageAndADrill_FollowsTheLab_SurvivesARestart_AndIsForgottenOnlyOnRequest()
+    {
+        await using var first = await DemoProgram.StartAsync("0.05", Team);
+        var outage = await PlayOutageAsync(first);
+
+        await first.BeginAsync("""{"kind":"drill","incident":6}""");
+        await Until.SeenAsync("a running drill", () => ReadAsync(first, "/api/v1/drill"), drill => drill.Status() == "running");
+        var during = await AwaitAsync(first, "the drill", progress => (bool)progress["isDrilling"]!);
+        Assert.Equal(("firstDrill", "[]"), ($"{during["step"]}", during["drills"]!.ToJsonString()));
+        await first.DoAsync(Requests.Reset);
+        await AwaitStepAsync(first, "secondDrill");
+        await first.InterruptAsync();
+
+        await using var second = await DemoProgram.RestartAsync(first, Team);
+        var kept = (await ReadAsync(second, "/api/v1/live"))["progress"]!;
+        var ended = Assert.Single(kept["drills"]!.AsArray())!;
+        Assert.Equal(("team-3", 6, "givenUp"), ($"{kept["team"]}", (int)ended["incident"]!, $"{ended["outcome"]}"));
+        Assert.Equal(outage.ToJsonString(), kept["outage"]!.ToJsonString());
+        Assert.Equal("A busy day", $"{(await ReadAsync(second, $"{Address}/drills/{ended.Id()}"))["title"]}");
+
+        Assert.Equal(HttpStatusCode.Unauthorized, await ForgetAsync(second, "a-wrong-passcode"));
+        Assert.Equal(HttpStatusCode.OK, await ForgetAsync(second, DemoProgram.Passcode));
+        var forgotten = await ReadAsync(second, Address);
+        Assert.Equal(("connect", null, "[]"), ($"{forgotten["step"]}", forgotten["outage"], forgotten["drills"]!.ToJsonString()));
+    }
+
+    /// <returns>The outage, once its report has ended.</returns>
+    private static async Task<JsonNode> PlayOutageAsync(DemoProgram program)
+    {
+        await AwaitStepAsync(program, "connect");
+        (await program.KubectlAsync("get", "rec")).Succeeded();
+        await AwaitStepAsync(program, "stake");
+        (await program.RedisAsync(0, "SET", "hello", "world")).Succeeded();
+        using var mug = new StringContent("""{"product":"mug"}""", Encoding.UTF8, "application/json");
+        using var added = await program.Http.PostAsync("/api/v1/sites/demo-clustera/cart", mug, TestContext.Current.CancellationToken);
+        added.EnsureSuccessStatusCode();
+        await AwaitStepAsync(program, "break");
+
+        (await program.BreakByKubectlAsync()).Succeeded();
+        await AwaitStepAsync(program, "failOver");
+        await AwaitAsync(program, "a downtime", progress => (double?)progress["outage"]!["downtimeSeconds"] > 0);
+        await program.DoAsync(Requests.Federate);
+        await AwaitStepAsync(program, "repair");
+        await program.RecoverDatabaseAsync();
+        await AwaitAsync(program, "the repair", progress => progress["outage"]!.Status() == "repaired");
+        await program.DoAsync(Requests.Reset);
+
+        var id = (await AwaitStepAsync(program, "firstDrill"))["outage"]!["report"];
+        var report = await Until.SeenAsync(
+            "the report's end", () => ReadAsync(program, $"/api/v1/reports/{id}"), seen => seen.Status() == "ended");
+        var stored = Path.Combine(program.DataDirectory, "progress.json");
+        await Until.TrueAsync("final figures", () => (bool)JsonNode.Parse(File.ReadAllText(stored))!["outage"]!["isMeasured"]!);
+        var outage = (await ReadAsync(program, Address))["outage"]!;
+        Assert.Equal((double)report["headline"]!["shopDowntimeSeconds"]!, (double)outage["downtimeSeconds"]!);
+        Assert.Equal("failOver", $"{outage["withoutKubectl"]![0]}");
+        Assert.Equal("Serving", $"{outage["bands"]!.AsArray()[^1]!["state"]}");
+        return outage;
+    }
+
+    private static Task<JsonNode> AwaitStepAsync(DemoProgram program, string step) =>
+        AwaitAsync(program, $"the step {step}", progress => $"{progress["step"]}" == step);
+
+    private static Task<JsonNode> AwaitAsync(DemoProgram program, string what, Func<JsonNode, bool> isSeen) =>
+        Until.SeenAsync($"{what} in the progress", () => ReadAsync(program, Address), isSeen);
+
+    private static async Task<JsonNode> ReadAsync(DemoProgram program, string path) =>
+        JsonNode.Parse(await program.Http.GetStringAsync(path, TestContext.Current.CancellationToken))!;
+
+    private static async Task<HttpStatusCode> ForgetAsync(DemoProgram program, string passcode)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Delete, Address) { Headers = { Authorization = new("Bearer", passcode) } };
+        using var response = await program.Http.SendAsync(request, TestContext.Current.CancellationToken);
+        return response.StatusCode;
+    }
+}

@@ -1,0 +1,72 @@
+using System.Net;
+using System.Text.Json.Nodes;
+using DemoApp.EndToEnd.Running;
+using Microsoft.Playwright;
+using Xunit;
+using static Microsoft.Playwright.Assertions;
+
+namespace DemoApp.EndToEnd.Deployment.Workshop;
+
+[Collection(typeof(MostlyWaiting))]
+public sealed class TeamConsoleTests
+{
+    private const string Team = "--Workshop:Team=Owls & <Co>";
+
+    [Fact]
+    public async Task Pages_OfATeam_NameIt_AndPointToItsSheet()
+    {
+        await using var program = await DemoProgram.StartAsync("0.05", Team);
+
+        foreach (var path in (string[])["/", "/admin", "/admin/sign-in", "/drill", "/stage", "/report", "/replay", "/nothing"])
+        {
+            var page = (await program.PageAsync(path)).Body;
+            Assert.DoesNotContain("<Co>", page, StringComparison.Ordinal);
+            Assert.Contains("<title>Owls & <Co> · ", WebUtility.HtmlDecode(page), StringComparison.Ordinal);
+        }
+
+        using var form = new FormUrlEncodedContent([new("passcode", "another-teams")]);
+        using var response = await program.Http.PostAsync("/admin/sign-in", form, TestContext.Current.CancellationToken);
+        var refusal = WebUtility.HtmlDecode(await response.Content.ReadAsStringAsync(TestContext.Current.CancellationToken));
+        Assert.Contains("Wrong passcode. Use the one on the sheet of Owls & <Co>.", refusal, StringComparison.Ordinal);
+        Assert.DoesNotContain("terminal", refusal, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    [FullTier("It plays the handout's outage at the default pace.")]
+    public async Task Guide_WhoseCommandsArePasted_LeadsToTheDrills_AndTheReportHasCheckedTheCart()
+    {
+        await using var program = await DemoProgram.StartAsync("1", Team);
+        await using var browsers = await Browsers.StartAsync();
+        var console = await browsers.OpenAsync(program.SignInLink, 1440, 900);
+        await console.Context.GrantPermissionsAsync(["clipboard-read", "clipboard-write"]);
+        var step = console.Locator("#guide [aria-current=step]");
+
+        await PasteAsync("Connect");
+        await PasteAsync("Put something at stake");
+        await console.FrameLocator("#shop iframe").GetByRole(AriaRole.Button, new() { Name = "Add Majority Mug" }).ClickAsync();
+        await PasteAsync("Break");
+        await PasteAsync("Watch");
+        await PasteAsync("Fail over");
+        await Expect(console.FrameLocator("#shop iframe").Locator("#cart")).ToContainTextAsync("Majority Mug");
+        Assert.StartsWith("world", await PasteAsync("Repair"), StringComparison.Ordinal);
+        Assert.StartsWith("world", await PasteAsync("Reset"), StringComparison.Ordinal);
+
+        await Expect(step).ToHaveTextAsync("First drill");
+        await Expect(console.Locator("#guide [data-done]")).ToHaveCountAsync(7);
+        var report = await Until.SeenAsync(
+            "the end of the run", async () => JsonNode.Parse(await program.Http.GetStringAsync("/api/v1/report"))!,
+            seen => seen.Status() == "ended");
+        Assert.Equal(0, (int?)report["headline"]!["writesLost"]);
+        Assert.InRange((int)report["writeCoverage"]!["checked"]!, 1, int.MaxValue);
+        browsers.AssertNoComplaints();
+
+        async Task<string> PasteAsync(string title)
+        {
+            await Expect(step).ToHaveTextAsync(title);
+            await console.Locator("button.guide-button").ClickAsync();
+            await Expect(console.Locator("button.guide-button")).ToHaveTextAsync("Copied");
+            var lines = await console.EvaluateAsync<string>("() => navigator.clipboard.readText()");
+            return (await Tool.RunAsync("bash", ["-ec", lines], TimeSpan.FromMinutes(3), LabTools.Environment(program))).Succeeded().Output;
+        }
+    }
+}

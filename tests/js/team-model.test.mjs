@@ -1,0 +1,40 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { teamGuideOf } from "../../wwwroot/js/console/guide/team-model.js";
+import { emptyFeed, reduce } from "../../wwwroot/js/shared/feed-state.js";
+
+const handout = ["connect", "failOver", "firstDrill"].map((id) =>
+  ({ id, headline: `Do ${id}.`, text: "", commands: id === "firstDrill" ? "" : `kubectl ${id}`, after: "" }));
+
+function guideAt(progress, { phase = "Watching", selected = null } = {}) {
+  const whole = { steps: [], isDrilling: false, outage: null, drills: [], ...progress };
+  return teamGuideOf({ clusters: [], outage: { phase } }, whole, { handout, selected, caption: { title: "Starting over", text: "" } });
+}
+
+for (const [situation, progress, state, expected] of [
+  ["AtAStep_HasItsCommands", { step: "failOver" }, {}, ["Do failOver.", "kubectl failOver", "", null]],
+  ["WithAnotherStepSelected_SaysWhereTheTeamIs", { step: "failOver" }, { selected: "connect" },
+    ["Do connect.", "kubectl connect", "", "failOver"]],
+  ["DuringAReset_HasNoCommands", { step: "failOver" }, { phase: "Resetting" }, ["Starting over", "", "", null]],
+  ["BeforeADrill_LeadsToTheDrills", { step: "firstDrill" }, {}, ["Do firstDrill.", "", "Open the drills", null]],
+  ["DuringADrill_LeadsToIt", { step: "firstDrill", isDrilling: true }, {}, ["Do firstDrill.", "", "Go to the running drill", null]],
+]) {
+  test(`Guide_${situation}`, () => {
+    const { words, team, entries } = guideAt(progress, state);
+    assert.deepEqual([words.headline, team.commands, team.drillLink, entries.note?.id ?? null], expected);
+  });
+}
+
+test("Results_AfterAnOutageAndADrill_LinkToTheReportAndTheDebrief", () => {
+  const drills = [{ id: "d1", title: "A busy day", outcome: "workedAround", seconds: 125 }];
+  const resultsOf = (status) => guideAt({ step: "firstDrill", outage: { status, report: "r1", downtimeSeconds: 72 }, drills }).team.results;
+  const debrief = { path: "/drill?debrief=d1", text: "A busy day: worked around in 2:05" };
+  assert.deepEqual(resultsOf("repaired"), [{ path: "/report/r1", text: "Your outage: 1:12 of downtime" }, debrief]);
+  assert.deepEqual(resultsOf("abandoned"), [debrief]);
+});
+
+test("Feed_WithAProgressMessage_ReplacesThatOfTheSnapshot", () => {
+  const { feed } = reduce(emptyFeed, { kind: "snapshot", sequence: 4, progress: { step: "watch" } });
+  const next = reduce(feed, { kind: "progress", sequence: 5, progress: { step: "failOver" } });
+  assert.deepEqual([feed.progress.step, next.feed.progress.step, next.change], ["watch", "failOver", "progress"]);
+});

@@ -1,0 +1,71 @@
+// @ts-check
+// Puts a team's controls into the guide, in place of the presenter's: the step's commands, the team's results, and the foot.
+import { el, keyed, setNotice, setText } from "../../shared/dom.js";
+import { recordText } from "../../shared/dom/text.js";
+import { rooted } from "../../shared/root.js";
+import { setFilled, setPress } from "../common/buttons.js";
+import { controls } from "../common/connection.js";
+import { createCopier, wordBoxes } from "../common/copy-line.js";
+import { kubectlSetupParts } from "../common/kubectl-setup.js";
+import { createActionDialog } from "../operations/action-dialog.js";
+import { createResultLine } from "../operations/result-line.js";
+
+/** @import { Action, Feed } from "../../../../tests/checks/types/api.js" */
+
+const START_OVER = /** @type {Action} */ ({ name: "Start over", label: "Start over", request: { kind: "reset" } });
+const WHOLE_TEAM = "This affects your whole team, so ask the others first. Your results are kept.";
+
+/** @param {import("./controls.js").Hosts} hosts @param {import("./controls.js").Handlers} handlers */
+export function createTeamControls(hosts, { onChoice }) {
+  const dialog = createActionDialog({ onToggle: (hasDialog) => onChoice({ hasDialog }), warning: WHOLE_TEAM });
+  const setup = el("div.copy-lines.small.team-setup", {}, ...kubectlSetupParts(hosts.guide.dataset.kubeconfig));
+  const commands = el("pre.team-commands", { tabindex: "0", role: "group", "aria-label": "The commands" });
+  const copy = el("button.guide-button", { type: "button" }, "Copy the commands"), copier = createCopier(copy, commands);
+  const toDrills = el("a.guide-button", { href: rooted("/drill") }), after = el("p.small.soft.team-after");
+  const reset = createResultLine(), results = el("ul.team-results", { "aria-label": "Your results" });
+  const connect = el("button.button-quiet", { type: "button" }, "Connect kubectl");
+  const startOver = el("button.button-quiet", { type: "button" }, START_OVER.label);
+
+  setPress(startOver, () => dialog.start(START_OVER));
+  hosts.entry.replaceChildren(
+    setup, commands, el("div.guide-step", {}, el("div.guide-next", {}, copy, toDrills), after, copier.status), reset.element);
+  hosts.foot.replaceChildren(
+    results, el("div.foot-buttons", {}, el("div.button-row.guide-buttons", {}, connect, controls("div", startOver))));
+
+  return {
+    /** @param {Feed} feed @param {unknown} _room @param {import("./model.js").GuideModel} model */
+    show(feed, _room, { team, filled, entries }) {
+      if (team === null) return;
+      setup.hidden = !team.showsSetup;
+      showCommands(commands, team.commands);
+      commands.hidden = copy.hidden = team.commands === "";
+      setPress(copy, () => { void copier.copy(team.commands); });
+      setNotice(toDrills, team.drillLink);
+      for (const button of [copy, toDrills]) setFilled(button, filled === "step");
+      setNotice(after, team.after && `Afterwards: ${team.after}`);
+      reset.show(resetOf(feed), feed.operations, false);
+
+      keyed(results, team.results.map(({ path }) => path), (path) => el("li", {}, el("a", { href: rooted(path), target: "_blank" })))
+        .forEach(({ node }, i) => setText(node.firstChild, team.results[i].text));
+      connect.ariaExpanded = String(team.showsSetup);
+      setPress(connect, () => onChoice({ lesson: entries.open === "connect" ? null : "connect" }));
+      dialog.show(feed);
+    },
+    remove() {
+      dialog.close();
+      for (const host of [hosts.entry, hosts.foot]) host.replaceChildren();
+    },
+  };
+}
+
+/** @param {HTMLElement} block @param {string} commands */
+function showCommands(block, commands) {
+  if (!recordText(block, commands)) return;
+  block.replaceChildren(...commands.split("\n").map((line) => el("code", {}, ...wordBoxes(line))));
+  block.scrollTo(0, 0);
+}
+
+/** Returns the latest operation if it is a reset that has failed. The guide's text tells of one that runs. @param {Feed} feed */
+function resetOf({ operations: [latest] }) {
+  return latest?.kind === "reset" && latest.status === "failed" && !latest.outdated ? latest : null;
+}

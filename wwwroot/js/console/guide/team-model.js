@@ -1,0 +1,68 @@
+// @ts-check
+// The parts of the guide's model that differ in a team's lab. The server says where the team is, and the handout has the words. Pure.
+import { clockOf } from "../../shared/format.js";
+import { isStarting } from "../../shared/words.js";
+
+/** @import { Feed, Progress } from "../../../../tests/checks/types/api.js" */
+/**
+ * A section of docs/terminal.md, as Handout.cs reads it.
+ * @typedef {{ id: string, headline: string, text: string, commands: string, after: string }} HandoutStep
+ */
+
+/** The page /drill lists all of them. */
+const MAX_DEBRIEFS = 2;
+const DRILL_STEPS = ["firstDrill", "secondDrill", "done"];
+/** @type {Record<string, string>} */
+const OUTCOMES = {
+  repaired: "repaired in", workedAround: "worked around in", damaged: "damage after",
+  givenUp: "given up after", failed: "interrupted after",
+};
+
+/**
+ * @param {Feed} feed
+ * @param {Progress} progress
+ * @param {{ handout: HandoutStep[], selected: string | null, caption: import("../../shared/caption.js").Caption }} state
+ *   `selected` is a step that somebody wants to read, although the team is at another.
+ */
+export function teamGuideOf({ clusters, outage }, progress, { handout, selected, caption }) {
+  const open = selected ?? progress.step, section = handout.find(({ id }) => id === open);
+  // Commands that are pasted now would fail, or be taken back.
+  const isPaused = selected === null && !progress.isDrilling && (outage.phase === "Resetting" || clusters.some(isStarting));
+  const shown = isPaused ? undefined : section;
+  return {
+    words: shown ? { headline: shown.headline, text: shown.text } : { headline: caption.headline ?? caption.title, text: caption.text },
+    entries: {
+      steps: progress.steps.map((step) => ({ ...step, text: step.title })),
+      lessons: [],
+      open,
+      note: open === progress.step ? null : { id: progress.step, text: "Your team is here." },
+      reopens: false,
+    },
+    team: {
+      commands: shown?.commands ?? "",
+      after: shown?.after ?? "",
+      showsSetup: shown?.id === "connect",
+      drillLink: shown && DRILL_STEPS.includes(shown.id) ? drillLinkOf(progress) : "",
+      results: resultsOf(progress),
+    },
+  };
+}
+
+/** @param {Progress["drills"][number]} drill @returns {string} such as "A busy day: repaired in 2:05" */
+export function drillWords({ title, outcome, seconds }) {
+  return `${title}: ${OUTCOMES[outcome] ?? outcome} ${clockOf(seconds)}`;
+}
+
+/** @param {Progress} progress */
+function drillLinkOf({ isDrilling }) {
+  return isDrilling ? "Go to the running drill" : "Open the drills";
+}
+
+/** @param {Progress} progress @returns {{ path: string, text: string }[]} */
+function resultsOf({ outage, drills }) {
+  const debriefs = drills.slice(-MAX_DEBRIEFS)
+    .map((drill) => ({ path: `/drill?debrief=${encodeURIComponent(drill.id)}`, text: drillWords(drill) }));
+  if (outage?.status !== "repaired" || outage.report === null) return debriefs;
+  const text = outage.downtimeSeconds === null ? "Your outage" : `Your outage: ${clockOf(outage.downtimeSeconds)} of downtime`;
+  return [{ path: `/report/${encodeURIComponent(outage.report)}`, text }, ...debriefs];
+}
