@@ -30,6 +30,15 @@ internal sealed class ServerProcess(string name) : IAsyncDisposable
         }
     }
 
+    public TimeSpan ProcessorTime
+    {
+        get
+        {
+            process!.Refresh();
+            return process.TotalProcessorTime;
+        }
+    }
+
     /// <summary>Counts sockets, pipes and files. Loaded assemblies stay open for good and are left out.</summary>
     public int OpenFiles => new DirectoryInfo($"/proc/{Id}/fd").EnumerateFileSystemInfos()
         .Count(file => file.LinkTarget?.EndsWith(".dll", StringComparison.Ordinal) == false);

@@ -80,11 +80,12 @@ internal sealed record Arguments(List<string> Words, List<string> Settings, List
         }
     }
 
-    /// <summary>"A:B=3" and "/A:B" are meant as settings. After the command manifests, "/tmp/a=b" is a folder.</summary>
+    /// <summary>"A:B=3" and "/A:B" are meant as settings. After manifests or board, "/tmp/a=b" is a folder.</summary>
     private bool IsCommandOrArgument(string word)
     {
         var resemblesSetting = word.Contains('=') || word.StartsWith('/');
-        return !word.StartsWith('-') && (!resemblesSetting || Words.Contains(ManifestsCommand.CommandName));
+        var takesFolder = Words.Contains(ManifestsCommand.CommandName) || Words.Contains(BoardCommand.CommandName);
+        return !word.StartsWith('-') && (!resemblesSetting || takesFolder);
     }
 
     /// <summary>Any plain word counts, so that <c>--Lab:Reset no</c> is an error and deletes nothing.</summary>

@@ -50,11 +50,14 @@ internal static class Commands
         var drill = new DrillCommand(
             list, (result, options) => ServeAsync(new(folders, arguments.Settings, result.GetValue(room)) { Drill = options }));
         var manifests = new ManifestsCommand(force, teams, hasSettings: () => arguments.Settings.Count > 0);
+        var board = new BoardCommand(
+            (result, file) => ServeAsync(new(folders, arguments.Settings, result.GetValue(room)) { TeamsFile = file }));
         var versionCommand = new Command("version") { TreatUnmatchedTokensAsErrors = false };
         versionCommand.SetAction(PrintVersion);
         root.Add(check);
         root.Add(drill);
         root.Add(manifests);
+        root.Add(board);
         root.Add(new Command("help") { Action = help.Action, TreatUnmatchedTokensAsErrors = false });
         root.Add(versionCommand);
         root.SetAction(async (result, _) =>
@@ -159,6 +162,9 @@ internal sealed record StartOptions(AppFolders Folders, IReadOnlyList<string> Se
 {
     /// <summary>Null unless the command is <c>drill</c>.</summary>
     public DrillOptions? Drill { get; init; }
+
+    /// <summary>The path of teams.json. Null unless the command is <c>board</c>.</summary>
+    public string? TeamsFile { get; init; }
 
     /// <summary>Whether the command is <c>check</c>.</summary>
     public bool IsCheck { get; init; }

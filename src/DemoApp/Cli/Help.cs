@@ -67,12 +67,36 @@ internal static class Help
           demoapp manifests --teams 10 --image registry.example/demoapp:v1
         """;
 
+    private const string Board = """
+        Usage: demoapp board [DIR] [--port PORT] [--context NAME]
+
+        Shows all teams of a workshop on one page, and starts their labs over. It reads
+        DIR/teams.json, which demoapp manifests --teams writes. For labs that you have
+        started with --team NAME, write that file yourself:
+
+          [{"name": "team-1", "address": "http://localhost:8081/", "passcode": "..."}]
+
+        Only "Start over" needs the passcode, which the board sends only over HTTPS or
+        to this machine. A team without an address is reached by a port-forward into the
+        namespace demoapp-NAME, with your kubeconfig.
+
+          DIR              the folder of teams.json (default: workshop)
+          --port PORT      listens on this port of localhost instead of 8080
+          --context NAME   the context for port-forwards (default: the current one)
+
+        Scripts read GET /api/v1/board, and the class's result with ?format=csv.
+
+        Examples
+          demoapp board workshop
+        """;
+
     /// <param name="topic">A command or "settings". Anything else gets the overview.</param>
     public static string GetText(string? topic, AppFolders folders) => topic switch
     {
         "drill" => Drill,
         "check" => Check,
         ManifestsCommand.CommandName => Manifests,
+        BoardCommand.CommandName => Board,
         "settings" => SettingsHelp.GetText(folders),
         _ => GetOverview(folders),
     };
@@ -85,6 +109,7 @@ internal static class Help
           demoapp test -- COMMAND   tests whether your own application survives outages
           demoapp check [FLAGS]     checks your own clusters or Redis; breaks nothing
           demoapp manifests [DIR]   writes the Kubernetes manifests to a folder
+          demoapp board [DIR]       shows all teams of a workshop on one page
           demoapp help COMMAND      explains a command; "help settings" lists settings
           demoapp --version         prints the version
 

@@ -4,7 +4,8 @@ namespace DemoApp.Tests.Cli;
 
 public sealed class CommandsTests
 {
-    private const string Commands = "Commands: test, check, drill, manifests, help, version. Without one, the demo starts. See --help.";
+    private const string Commands =
+        "Commands: test, check, drill, manifests, board, help, version. Without one, the demo starts. See --help.";
 
     [Theory]
     [InlineData]

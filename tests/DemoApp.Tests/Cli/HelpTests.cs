@@ -24,6 +24,7 @@ public sealed class HelpTests
     [InlineData("drill")]
     [InlineData("check")]
     [InlineData("manifests")]
+    [InlineData("board")]
     public void Help_FitsOneScreen(string? topic)
     {
         var lines = Help.GetText(topic, Installed).ReplaceLineEndings("\n").Split('\n');
@@ -37,6 +38,7 @@ public sealed class HelpTests
     [InlineData("test")]
     [InlineData("check")]
     [InlineData("manifests")]
+    [InlineData("board")]
     public async Task Command_IsInTheOverview_AndHasItsOwnHelp(string command)
     {
         var overview = await CommandRun.RunAsync("--help");

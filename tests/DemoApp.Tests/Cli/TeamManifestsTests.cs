@@ -154,7 +154,8 @@ public sealed partial class TeamManifestsTests : IDisposable
 
         var run = await RunAsync($"--teams 1 {Image}");
 
-        Assert.Equal(error is null ? null : $"{file} {error} Correct it, or delete the file to get a new one.", run.Errors.FirstOrDefault());
+        var expected = error is null ? null : $"{file} {error} Correct it, or delete the file to get a new one.";
+        Assert.Equal(expected, run.Errors.FirstOrDefault());
         Assert.Equal(error is null, File.ReadAllText(Sheet).Contains("Passcode  1234567", StringComparison.Ordinal));
     }
 

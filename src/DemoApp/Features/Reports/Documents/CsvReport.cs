@@ -25,7 +25,7 @@ internal static class CsvReport
     }
 
     /// <summary>A text that a spreadsheet would take for a formula gets a quote before it.</summary>
-    private static string Escaped(string? text, char separator)
+    public static string Escaped(string? text, char separator)
     {
         text ??= "";
         var looksLikeFormula = text is ['=' or '+' or '-' or '@' or '\t' or '\r', ..];

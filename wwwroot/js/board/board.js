@@ -1,0 +1,32 @@
+// @ts-check
+// The instructor's board. The server decides what each row says, and this page polls and draws it.
+import { setText } from "../shared/dom.js";
+import { clockOf } from "../shared/format.js";
+import { pollWhileVisible } from "../shared/visible-poll.js";
+import { readBoard, takeToken } from "./api.js";
+import { drawRows } from "./rows.js";
+import { drawStartOver } from "./start-over.js";
+
+const POLL_MS = 300;
+
+const byId = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
+const main = byId("board");
+
+async function poll() {
+  const board = await readBoard().catch(() => null);
+  main.classList.toggle("board-stale", !board);
+  if (!board) {
+    setText(byId("headline"), "These rows are out of date. Start demoapp board again.");
+    return;
+  }
+
+  main.style.setProperty("--rows", String(board.teams.length));
+  setText(byId("headline"), board.headline);
+  setText(byId("scale"), `to ${clockOf(board.scaleSeconds)}`);
+  drawRows(byId("teams"), board.teams, board.scaleSeconds);
+  drawStartOver(board);
+}
+
+takeToken();
+addEventListener("hashchange", takeToken);
+pollWhileVisible(main, poll, POLL_MS);
