@@ -1,4 +1,4 @@
-using System.Runtime.InteropServices;
+using DemoApp.Common;
 
 namespace DemoApp.Lab.Database.Endpoint;
 
@@ -13,10 +13,10 @@ internal static class ConnectionLimiter
     /// <summary>A client takes two sockets in the service proxy and one in the endpoint.</summary>
     private const int DescriptorsPerClient = 3;
     private const double DescriptorShare = 0.4;
-    private const int LinuxNoFile = 7, BsdNoFile = 8;
     private static int count;
 
-    public static int MaxClients { get; } = (int)Math.Min(RedisMaxClients, GetDescriptorLimit() * DescriptorShare / DescriptorsPerClient);
+    public static int MaxClients { get; } =
+        (int)Math.Min(RedisMaxClients, (OpenFiles.Limit ?? long.MaxValue) * DescriptorShare / DescriptorsPerClient);
 
     public static bool TryAcquire()
     {
@@ -30,28 +30,4 @@ internal static class ConnectionLimiter
     }
 
     public static void Release() => Interlocked.Decrement(ref count);
-
-    private static double GetDescriptorLimit()
-    {
-        try
-        {
-            return !OperatingSystem.IsWindows() && GetLimit(OperatingSystem.IsLinux() ? LinuxNoFile : BsdNoFile, out var limit) == 0
-                ? limit.Current : double.MaxValue;
-        }
-        catch (EntryPointNotFoundException)
-        {
-            return double.MaxValue;
-        }
-    }
-
-    [DllImport("libc", EntryPoint = "getrlimit")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static extern int GetLimit(int resource, out ResourceLimit limit);
-
-    [StructLayout(LayoutKind.Sequential)]
-    private struct ResourceLimit
-    {
-        public nuint Current;
-        public nuint Max;
-    }
 }

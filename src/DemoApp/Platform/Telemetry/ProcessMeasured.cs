@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Diagnostics.Metrics;
-using DemoApp.Platform.Edge;
+using DemoApp.Common;
 using static DemoApp.Platform.Telemetry.Observed;
 
 namespace DemoApp.Platform.Telemetry;

@@ -1,7 +1,7 @@
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
 
-namespace DemoApp.Platform.Edge;
+namespace DemoApp.Common;
 
 /// <summary>
 /// Reads the process's limit of open file descriptors. At the limit the process can no longer accept or open a connection, or open a file.
