@@ -40,7 +40,8 @@ internal static class HostingServices
         services.AddHostedService<NoticeFollower>();
         services.AddSingleton<IDrillLab, DrillLab>();
         services.AddSingleton<FreeMemory>(s => s.GetRequiredService<ShopCleanup>().FreeMemoryAsync);
-        services.Configure<TestdbOptions>(options => options.FixedKeys = ShopKeys.Fixed);
+        // The lab's database has been the shop's from its first start, so there a reset repairs a key that somebody has overwritten.
+        services.AddOptions<TestdbOptions>().Configure<Target>((options, target) => options.FixedKeys = target.IsLab ? [] : ShopKeys.Fixed);
         services.AddHostedService<RefreshFollower>();
         services.AddSingleton(Room);
         services.AddSingleton(Sessions);
