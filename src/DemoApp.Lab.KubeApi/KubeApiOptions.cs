@@ -66,6 +66,9 @@ public sealed record KubeApiOptions
     /// <summary>Receives what clients change. It runs under the store's lock, so it must be quick and must not throw.</summary>
     public Action<AuditEvent>? Audit { get; init; }
 
+    /// <summary>Receives the User-Agent of each request that is admitted. It must be quick and must not throw.</summary>
+    public Action<string>? Called { get; init; }
+
     /// <summary>Null: exec answers as a node that cannot be reached.</summary>
     public IPodExec? PodExec { get; init; }
 

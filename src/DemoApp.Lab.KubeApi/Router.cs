@@ -31,7 +31,7 @@ internal sealed partial class Router(ApiCluster cluster, AccessControl access, I
         try
         {
             await access.AdmitAsync(http);
-            auditor.NoteClient(http.Request);
+            cluster.Options.Called?.Invoke($"{http.Request.Headers.UserAgent}");
             if (!await discovery.TryAnswerAsync(http))
             {
                 await AnswerResourceAsync(http, ends.Token);

@@ -1,6 +1,7 @@
 using DemoApp.Auth;
 using DemoApp.Cli;
 using DemoApp.Composition;
+using DemoApp.Composition.Board;
 using DemoApp.Composition.Telemetry;
 using DemoApp.Features.Applications;
 using DemoApp.Features.Audience;
@@ -32,6 +33,10 @@ return await StartupErrors.ReportAsync(() => Commands.RunAsync(args, SettingCata
 
 static Task ServeAsync(StartOptions start)
 {
+    if (start.TeamsFile is { } teamsFile)
+    {
+        return BoardHost.RunAsync(start, teamsFile);
+    }
     if (start.IsCheck)
     {
         return CheckHost.RunAsync(start, options => Build(options));
@@ -75,7 +80,6 @@ internal partial class Program
         builder.Services.AddAuth(builder.Configuration);
         builder.Services.AddMcpTools();
         builder.Services.AddDrain(builder.Configuration);
-        builder.Services.AddHostedService<ProgressFollower>();
         builder.Services.AddHosting();
         builder.AddTelemetry();
         builder.ValidateSettings(willListen: !start.IsCheck, isRoom: start.Room);

@@ -23,6 +23,9 @@ public sealed class LabControl
     public IEnumerable<string> FullClusters =>
         clusters.All.Where(cluster => cluster.ExceedsFirstMemoryLimit).Select(cluster => cluster.Name);
 
+    /// <summary>How often kubectl has called any of the lab's own API servers since their start.</summary>
+    public long KubectlCalls => clusters.All.Sum(cluster => cluster.Audit.KubectlCalls);
+
     /// <summary>Completes when the controllers of every cluster have taken over its pods and its database.</summary>
     public Task Ready => clusters.Ready;
 

@@ -115,11 +115,11 @@ internal sealed partial class LabOptionsSetup(IConfigurationSection section, str
         }
     }
 
-    /// <summary>Matches the units of Kubernetes and Redis (512Mi, 512MiB, 512m), which all count as Redis Enterprise's 512MB.</summary>
     private static bool IsSize(string text) => MemorySize.Parse(text) is not null;
 
     private static string NormalizeSize(string text) => SizeUnit().Replace(text.Trim(), unit => $"{unit.Groups[1]}B".ToUpperInvariant());
 
+    /// <summary>Matches the units of Kubernetes and Redis (512Mi, 512MiB, 512m), which all count as Redis Enterprise's 512MB.</summary>
     [GeneratedRegex(" ?([kmg])i?b?$", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex SizeUnit();
 

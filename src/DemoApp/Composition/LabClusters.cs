@@ -31,6 +31,7 @@ internal static class LabClusters
         builder.Services.AddSingleton<IsLabStarting>(services => services.GetRequiredService<LabControl>().IsStarting);
         builder.AddKubectlProxy();
         builder.Services.AddHostedService<ShopLogFollower>();
+        builder.Services.AddHostedService<ProgressFollower>();
         if (lab.HasOwnApis)
         {
             builder.Services.AddSingleton<KeyRepair>().AddSingleton<IResettableLab, ResettableLab>();

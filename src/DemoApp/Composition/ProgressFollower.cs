@@ -7,6 +7,7 @@ using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Reports.Storage;
 using DemoApp.Features.Shop.Writes;
 using DemoApp.Features.Workshop;
+using DemoApp.Lab.Hosting;
 using DemoApp.Platform.Background;
 using DemoApp.Redis;
 
@@ -15,12 +16,12 @@ namespace DemoApp.Composition;
 /// <summary>Tells a team's progress what the diagnosis, the lab, the shop, the drills and the reports show.</summary>
 internal sealed class ProgressFollower(
     ProgressStore progress, ObservedStates states, DrillStore drillStore, DrillService drills, AttendeeWrites writes, TestdbSites sites,
-    RunBook runs, ReportShelf reports, TimeProvider time, ILogger<ProgressFollower> logger)
+    RunBook runs, ReportShelf reports, LabControl lab, TimeProvider time, ILogger<ProgressFollower> logger)
     : LoopService(time, logger)
 {
     private static readonly TimeSpan StepInterval = TimeSpan.FromMilliseconds(500), FiguresInterval = TimeSpan.FromSeconds(1);
 
-    private long counted;
+    private (long KubectlCalls, long CartChanges) counted;
 
     public override Task StartAsync(CancellationToken cancellationToken)
     {
@@ -63,7 +64,7 @@ internal sealed class ProgressFollower(
     {
         var needsKey = progress.Record is { HasCart: true, Step: TeamStep.Connect or TeamStep.Stake };
         var hasKey = needsKey && await HandoutKey.ExistsAsync(sites.Home, ct);
-        var counts = writes.CartChanges;
+        var counts = (lab.KubectlCalls, writes.CartChanges);
         // The drill is read last, so that it is known by the time that its incident is.
         var world = states.Current;
         var operations =
@@ -72,7 +73,8 @@ internal sealed class ProgressFollower(
             select new Intervention(operation.Kind.Intent, operation.Clusters, operation.StartedAt, operation.FinishedAt);
         var facts = new TeamFacts(world.Now, world.DiagnoseAll(), [.. operations], drills.Current)
         {
-            HasCartChanged = counts != counted,
+            HasKubectlCalled = counts.KubectlCalls != counted.KubectlCalls,
+            HasCartChanged = counts.CartChanges != counted.CartChanges,
             HasKey = hasKey,
         };
         progress.Update(record => ProgressRules.Next(record, facts));

@@ -63,6 +63,7 @@ public sealed class BatchRuleTests
 
     private static bool MayBeABatch(TypeReference type) => type.Name is nameof(IBatch) or nameof(IDatabaseAsync);
 
+#pragma warning disable SER305 // The examples hang on purpose, and never run.
     private static class Examples
     {
         public static async Task IsSoundAsync(IDatabase database)
@@ -91,4 +92,5 @@ public sealed class BatchRuleTests
 
         public static async Task TakesABatchAsync(IBatch batch) => await batch.PingAsync();
     }
+#pragma warning restore SER305
 }

@@ -13,7 +13,6 @@ namespace DemoApp.Lab.Hosting.Apis;
 internal sealed class OwnApi : IClusterApi
 {
     private readonly string invitation;
-    private readonly KubeApiServer server;
 
     public OwnApi(
         LabPlan plan, LabApiPlan.Own own, LabClusterAddress address, ContainerRuntime containers, AuditLog audit, ILoggerFactory loggers)
@@ -21,7 +20,7 @@ internal sealed class OwnApi : IClusterApi
         var (authority, memory) = (plan.Authority, MemoryLimits.From(plan.Options));
         // Whoever has a download can read the invitation's Secret, so it must not hold a token that outlives the passcode.
         invitation = KubeconfigFile.Compose([address], KubeconfigFile.GetServer, authority.AuthorityPem, plan.DownloadTokens);
-        server = new(
+        Server = new(
             new()
             {
                 ClusterName = address.Name,
@@ -41,6 +40,7 @@ internal sealed class OwnApi : IClusterApi
                 AdmissionHook = new LabAdmission(address.Name, memory.MaxTestdb).Review,
                 ExplainEmptyList = LabAdmission.ExplainEmptyList,
                 Audit = audit.Add,
+                Called = audit.CountCall,
                 PodExec = containers.Exec,
                 PodLogs = containers.Logs,
                 PodPorts = containers.Ports,
@@ -54,12 +54,17 @@ internal sealed class OwnApi : IClusterApi
         });
         Client.HttpClient.DefaultRequestHeaders.Add(AuditEvent.SkipHeader, "true");
         var damaged = new DamagedFiles(containers.Time, loggers.CreateLogger<DamagedFiles>());
-        Checkpoint = new(Path.Combine(plan.Directory.OfCluster(address.Name), "checkpoint.json"), server, new(Client), damaged);
+        Checkpoint = new(Path.Combine(plan.Directory.OfCluster(address.Name), "checkpoint.json"), damaged);
+        Restorer = new(Server, new(Client));
     }
+
+    public KubeApiServer Server { get; }
 
     public Kubernetes Client { get; }
 
     public Checkpoint Checkpoint { get; }
+
+    public ObjectRestorer Restorer { get; }
 
     public NodeEndpoint Node => NodeEndpoint.Own;
 
@@ -70,7 +75,7 @@ internal sealed class OwnApi : IClusterApi
 
     public Task Claimed { get; } = Task.CompletedTask;
 
-    public Task StartAsync(CancellationToken ct) => server.StartAsync(ct);
+    public Task StartAsync(CancellationToken ct) => Server.StartAsync(ct);
 
     public Task<string> InviteAsync(CancellationToken ct) => Task.FromResult(invitation);
 
@@ -81,7 +86,7 @@ internal sealed class OwnApi : IClusterApi
 
     public async ValueTask DisposeAsync()
     {
-        await server.DisposeAsync();
+        await Server.DisposeAsync();
         Client.Dispose();
     }
 }

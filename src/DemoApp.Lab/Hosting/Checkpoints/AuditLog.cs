@@ -4,7 +4,7 @@ using DemoApp.Lab.KubeApi;
 
 namespace DemoApp.Lab.Hosting.Checkpoints;
 
-/// <summary>Holds the latest writes of one cluster's clients until they are taken.</summary>
+/// <summary>Holds the latest writes of one cluster's clients until they are taken, and counts the calls of kubectl.</summary>
 internal sealed class AuditLog(string cluster, TimeProvider time)
 {
     private const int MaxWrites = 1000;
@@ -17,6 +17,22 @@ internal sealed class AuditLog(string cluster, TimeProvider time)
     private readonly Channel<ClientWrite> writes =
         Channel.CreateBounded<ClientWrite>(new BoundedChannelOptions(MaxWrites) { FullMode = BoundedChannelFullMode.DropOldest });
 
+    private long kubectlCalls;
+
+    /// <inheritdoc cref="LabControl.Written"/>
+    public event Action<ClientWrite>? Written;
+
+    public long KubectlCalls => Interlocked.Read(ref kubectlCalls);
+
+    /// <summary>The User-Agent of kubectl begins with the name of its file, as in <c>kubectl.exe/v1.34.3</c>.</summary>
+    public void CountCall(string userAgent)
+    {
+        if (userAgent.StartsWith("kubectl", StringComparison.OrdinalIgnoreCase))
+        {
+            Interlocked.Increment(ref kubectlCalls);
+        }
+    }
+
     public void Add(AuditEvent audited)
     {
         var item = audited.After ?? audited.Before!;
@@ -25,7 +41,10 @@ internal sealed class AuditLog(string cluster, TimeProvider time)
             return;
         }
 
-        var write = new ClientWrite(time.GetUtcNow(), cluster, "update", audited.Kind, item.Text("namespace"), item.Text("name"));
+        var write = new ClientWrite(time.GetUtcNow(), cluster, "update", audited.Kind, item.Text("namespace"), item.Text("name"))
+        {
+            UserAgent = audited.UserAgent,
+        };
         var described = audited switch
         {
             { Command: { } command } => write with { Verb = "exec", Command = command },
@@ -37,6 +56,7 @@ internal sealed class AuditLog(string cluster, TimeProvider time)
         if (described is not (null or { Verb: "update", Fields.Count: 0 }))
         {
             writes.Writer.TryWrite(described);
+            Written?.Invoke(described);
         }
     }
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Diagnostics.CodeAnalysis;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Operations.Storage;
 
@@ -22,6 +23,7 @@ internal enum Interruption
 /// <summary>One attempt of this replica to bring an operation to its end, under one claim of its Leases.</summary>
 /// <param name="Operation">The operation as it was when this execution began.</param>
 /// <param name="IsResumed">Whether another execution has run before, here or on another replica.</param>
+[SuppressMessage("Design", "CA1001", Justification = "Its token source has no timer, and an interruption may come after the end.")]
 internal sealed record Execution(
     Operation Operation, ImmutableArray<OperationStep> Steps, LeaseClaim Claim, bool IsResumed, TimeProvider Time)
 {
