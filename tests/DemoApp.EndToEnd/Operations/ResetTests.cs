@@ -93,6 +93,24 @@ public sealed class ResetTests(SharedLab shared) : SharedLabTests(shared)
         Assert.Equal((status, value), (ended.Status(), label));
     }
 
+    [Fact]
+    public async Task Reset_OfARealDatabaseFullOfOtherKeys_KeepsThem_AndNamesTheWayOut()
+    {
+        await using var replica = await Lab.ReplicaAsync();
+        (await Lab.RedisAsync(0, "setrange", "myapp:large", "2000000", "x")).Succeeded();
+        await KubectlAsync("patch", "redb", "testdb", "--type=merge", """--patch={"spec":{"memorySize":"1MB"}}""");
+        await Until.SeenAsync(
+            "the warning", () => replica.AskAsync(Requests.Reset, "?validateOnly=true"),
+            plan => $"{plan.Body}".Contains("is out of memory", StringComparison.Ordinal));
+
+        var id = await replica.BeginAsync(Requests.Reset);
+
+        await replica.OperationAsync(
+            id, "the way out", view => $"{view}".Contains("A reset deletes only the shop", StringComparison.Ordinal));
+        Assert.Equal("1\n", (await Lab.RedisAsync(0, "del", "myapp:large")).Output);
+        await replica.EndedAsync(id, "succeeded");
+    }
+
     private async Task<string> ResetAsync() => $"{(await Lab.EndedAsync(await Lab.BeginAsync(Requests.Reset)))["result"]}";
 
     private async Task<string> KubectlAsync(params string[] arguments) =>

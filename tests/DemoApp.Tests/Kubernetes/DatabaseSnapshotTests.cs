@@ -16,15 +16,16 @@ public sealed class DatabaseSnapshotTests
             """{"metadata":{"name":"elsewhere"},"spec":{"redisEnterpriseCluster":{"name":"another"}}}""");
 
         Assert.Equal(
-            [Unreplicated("orders", false), Unreplicated("sessions", false), Unreplicated("testdb", true)],
-            DatabaseSnapshot.ReadAll("a", databases, Tables.Create<DatabaseResource>()));
+            [("orders", false, false, "disabled"), ("sessions", false, false, "disabled"), ("testdb", true, true, "aofEverySecond")],
+            DatabaseSnapshot.ReadAll("a", databases, Tables.Create<DatabaseResource>()).Select(Summarize));
     }
 
     [Fact]
     public void Database_OfAReaadbAlone_HasItsGlobalConfiguration()
     {
         var activeActive = Tables.Create<DatabaseResource>("""{"metadata":{"name":"testdb"},"spec":{"globalConfigurations":{"persistence":"aofAlways"}}}""");
-        Assert.Equal([Unreplicated("testdb", true)], DatabaseSnapshot.ReadAll("a", Tables.Create<DatabaseResource>(), activeActive));
+        var databases = DatabaseSnapshot.ReadAll("a", Tables.Create<DatabaseResource>(), activeActive);
+        Assert.Equal([("testdb", true, true, "aofAlways")], databases.Select(Summarize));
     }
 
     [Theory]
@@ -39,5 +40,9 @@ public sealed class DatabaseSnapshotTests
         Assert.Equal((isReplicating, true), (database.IsReplicating, database.HasReplica));
     }
 
-    private static DatabaseSnapshot Unreplicated(string name, bool isSafe) => new(name, isSafe, isSafe) { HasReplica = false };
+    private static (string, bool, bool, string) Summarize(DatabaseSnapshot database)
+    {
+        Assert.Equal((false, false), (database.HasReplica, database.IsReplicating));
+        return (database.Name, database.IsPersistent, database.IsActiveActive, database.Persistence);
+    }
 }

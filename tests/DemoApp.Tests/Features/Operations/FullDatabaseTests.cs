@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
-using DemoApp.Features.Operations.Model;
 using DemoApp.Redis;
 using DemoApp.Tests.Running;
 using Microsoft.Extensions.DependencyInjection;
@@ -14,7 +13,7 @@ namespace DemoApp.Tests.Features.Operations;
 [CiTier]
 public sealed class FullDatabaseTests : IAsyncLifetime
 {
-    private readonly RunningApplication program = new("--Lab:TestdbMemory=4MB");
+    private readonly RunningApplication program = new("--Lab:TestdbMemory=1MB");
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
@@ -23,7 +22,7 @@ public sealed class FullDatabaseTests : IAsyncLifetime
     public ValueTask DisposeAsync() => program.DisposeAsync();
 
     [Fact]
-    public async Task Reset_OfAFullDatabase_DeletesOnlyTheShopsKeys_AndNamesTheWayOut()
+    public async Task Reset_OfAFullDatabase_DeletesOnlyTheShopsKeys()
     {
         await using var redis = await ConnectionMultiplexer.ConnectAsync(
             program.Services.GetRequiredService<TestdbSites>().Home.Config.Testdb);
@@ -31,33 +30,10 @@ public sealed class FullDatabaseTests : IAsyncLifetime
         await database.StringSetAsync("myapp:setting", "1");
         using var client = program.Client(presenter: true);
 
-        await SetMemoryAsync("1MB");
         await FillWithCartsAsync(client, database);
         await WaitForSuccessAsync(client, await ResetAsync(client));
         Assert.True(await database.KeyExistsAsync("myapp:setting"));
-
-        // A value of this size leaves the database beyond a limit of 1 MB, whatever else is deleted.
-        await SetMemoryAsync("4MB");
-        await Until.TrueAsync("room for the value", () => TrySetAsync(database, "myapp:large", new string('x', 2 << 20)));
-        await SetMemoryAsync("1MB");
-        await Until.SeenAsync("a failing shop", () => StatusAsync(client, "/"), status => status == HttpStatusCode.InternalServerError);
-        await Until.SeenAsync(
-            "the warning", () => PostResetAsync(client, "?validateOnly=true"),
-            plan => $"{plan}".Contains("is out of memory", StringComparison.Ordinal));
-        var reset = await ResetAsync(client);
-        await Until.SeenAsync(
-            "the way out", () => client.GetStringAsync(reset, Ct),
-            view => view.Contains("A reset deletes only the shop", StringComparison.Ordinal));
-
-        Assert.True(await database.KeyDeleteAsync("myapp:large"));
-        await WaitForSuccessAsync(client, reset);
     }
-
-    private static async Task<bool> TrySetAsync(IDatabase database, string key, string value) =>
-        await Record.ExceptionAsync(() => database.StringSetAsync(key, value)) is null;
-
-    private Task SetMemoryAsync(string size) => Task.WhenAll(((string[])["demo-clustera", "demo-clusterb"]).Select(
-        cluster => program.Services.GetRequiredService<ObservedStates>().Commands(cluster).Drill.SetMemoryAsync(size, Ct)));
 
     private static async Task FillWithCartsAsync(HttpClient client, IDatabase database)
     {
@@ -71,7 +47,7 @@ public sealed class FullDatabaseTests : IAsyncLifetime
                 {
                     for (; keys < 1000; keys++)
                     {
-                        await database.StringSetAsync($"shop:cart:{keys}", new string('x', 10_000));
+                        await database.StringSetAsync($"shop:cart:{keys:x32}", new string('x', 10_000));
                     }
                 });
                 return (Status: await StatusAsync(client, "/"), Plan: $"{await PostResetAsync(client, "?validateOnly=true")}");
