@@ -106,7 +106,7 @@ internal static partial class KubectlProxy
     /// <summary>With HTTP/1.1 each watch would need its own TLS handshake, and a busy machine cannot finish hundreds in time.</summary>
     private static ValueTask ShareConnectionAsync(RequestTransformContext context)
     {
-        if (!context.ProxyRequest.Headers.Contains(HeaderNames.Upgrade))
+        if (!context.HttpContext.Request.Headers.ContainsKey(HeaderNames.Upgrade))
         {
             context.ProxyRequest.Version = HttpVersion.Version20;
         }
