@@ -2,7 +2,7 @@
 // for a page that scrolls, and for a console with several filled buttons.
 /* global document, getComputedStyle, innerHeight, innerWidth, NodeFilter, requestAnimationFrame */
 async ({ mayScroll, opensFolds }) => {
-  const MAY_SCROLL = ".guide-text, .views > [role=tabpanel]:not(#view-overview), dialog, .replay-events";
+  const MAY_SCROLL = ".guide-text, .views > [role=tabpanel]:not(#view-overview), dialog, .replay-events, .team-commands";
   /** Where the guide lies on top, an opened fold or form may take the view's room. With more clusters, the overview may scroll. */
   const OPENED = `.guide:is(:not([data-panel=none]), [data-filled=finding], [data-form=strip]:has(details[open]),
     #stop:has(.stop:not([hidden])) + [data-form=strip])`;
@@ -87,9 +87,9 @@ async ({ mayScroll, opensFolds }) => {
     return faults;
   }
 
-  /** A refusal or a failure keeps its whole reason, and the server then offers no button. */
+  /** A refusal or a failure keeps its whole reason, and the server then offers no button. A team reads the handout's whole text. */
   function findLongStep() {
-    const step = document.querySelector("[aria-label=Steps] .entry-panel:has(.guide-button:not([hidden]))");
+    const step = document.querySelector(".guide:not([data-team]) [aria-label=Steps] .entry-panel:has(.guide-button:not([hidden]))");
     const texts = Array.from(step?.querySelectorAll("#caption > p, .guide-advice") ?? []).filter(isShown);
     const lines = texts.map((text) => Math.round(text.offsetHeight / parseFloat(getComputedStyle(text).lineHeight)))
       .reduce((sum, count) => sum + count, 0);

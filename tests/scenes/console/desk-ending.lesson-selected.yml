@@ -22,6 +22,7 @@
           - paragraph: It first undoes the failover. Replication is cut for a moment. Each database counts visits alone, until the link returns.
           - group:
             - button "Play this lesson"
+          - group: Connect kubectl
     - button "Other failures…"
     - group:
       - button "Start over"

@@ -15,6 +15,7 @@
           - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5 s."
           - group:
             - 'button "Next: Lose one pod"'
+          - group: Connect kubectl
       - paragraph: Lessons
       - list "Lessons":
         - listitem:

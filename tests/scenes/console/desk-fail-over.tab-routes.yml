@@ -35,8 +35,8 @@
     - paragraph: A replica brings the shop back.
   - region "Live state":
     - tabpanel "Routes":
-      - region "Test clients, while the database in demo-clustera was down":
-        - heading "Test clients, while the database in demo-clustera was down" [level=2]
+      - region "Test clients, during the outage in demo-clustera":
+        - heading "Test clients, during the outage in demo-clustera" [level=2]
         - table:
           - rowgroup:
             - row "test client, from 11:39:36 mostly got median wait served":

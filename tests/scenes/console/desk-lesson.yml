@@ -14,6 +14,7 @@
             - listitem: "demo-clustera: wait for the new pod · 0 of 1 ready"
           - group:
             - button "Cancel"
+          - group: Connect kubectl
         - listitem:
           - button "Break it again, prepared"
         - listitem:

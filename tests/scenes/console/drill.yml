@@ -16,6 +16,7 @@
             - listitem: wait until the shops serve and replicate
           - group:
             - button "Cancel"
+          - group: Connect kubectl
         - listitem:
           - paragraph: Fail over
         - listitem:

@@ -5,7 +5,7 @@
   - region "Emergency stop":
     - alert:
       - strong: Emergency stop
-      - text: By presenter at 11:39:14. Only repair and reset work until you lift the stop.
+      - text: By presenter at 11:39:14. Until the stop is lifted, you can only repair, reset, or end a fault.
     - group:
       - text: Reason (shown to everyone)
       - textbox "Reason (shown to everyone)"
@@ -20,6 +20,7 @@
           - heading "The shop depends on its database." [level=2]
           - paragraph: Every page view reads and writes the Redis database in the shop's own cluster.
           - paragraph: Stopped at 11:39:14 UTC by presenter. Until the stop is lifted, you can only repair, reset, or end a fault.
+          - group: Connect kubectl
         - listitem:
           - paragraph: Watch
         - listitem:

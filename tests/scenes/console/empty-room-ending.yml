@@ -15,6 +15,7 @@
           - paragraph: A short timeout and a circuit breaker gave an error in 0.2 ms. The library's defaults gave no reply for 3.6 s.
           - group:
             - 'button "Next: Lose one pod"'
+          - group: Connect kubectl
       - paragraph: Lessons
       - list "Lessons":
         - listitem:

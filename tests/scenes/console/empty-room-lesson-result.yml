@@ -20,6 +20,7 @@
           - group:
             - 'button "Next: Break it again, prepared"'
             - button "Play it again"
+          - group: Connect kubectl
         - listitem:
           - button "Break it again, prepared" [expanded]
           - paragraph: The failover is set up first. Then all database pods are deleted, and repaired.

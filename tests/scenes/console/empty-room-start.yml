@@ -13,7 +13,7 @@
           - code: "kubectl --context demo-clustera -n redis patch rec demo-clustera --type merge --patch '{\"spec\":{\"clusterRecovery\":true}}'"
           - button "Copy the kubectl equivalent": Copy
           - status
-          - group: Point kubectl at the lab
+          - group: Connect kubectl
         - listitem:
           - paragraph: Watch
         - listitem:

@@ -19,6 +19,7 @@
             - listitem: 0 writes lost
           - group:
             - 'button "Next: Lose one pod"'
+          - group: Connect kubectl
       - paragraph: Lessons
       - list "Lessons":
         - listitem:

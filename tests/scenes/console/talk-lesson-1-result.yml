@@ -16,6 +16,7 @@
         - 'button "Next: Break it again, prepared"'
         - button "Play it again"
       - paragraph: Press forward (→) to start Break it again, prepared.
+      - group: Connect kubectl
       - group: Questions that audiences ask
       - group: Lessons, replay and report
     - button "Other failures…"

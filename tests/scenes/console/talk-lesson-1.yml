@@ -17,6 +17,7 @@
         - listitem: "demo-clustera: wait for the new pod · 0 of 1 ready"
       - group:
         - button "Cancel"
+      - group: Connect kubectl
       - group: Questions that audiences ask
       - group: Lessons, replay and report
     - button "Other failures…"

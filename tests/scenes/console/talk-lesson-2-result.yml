@@ -15,6 +15,7 @@
         - 'button "Next: Cut the link"'
         - button "Play it again"
       - paragraph: Press forward (→) to start Cut the link.
+      - group: Connect kubectl
       - group: Questions that audiences ask
       - group: Lessons, replay and report
     - button "Other failures…"

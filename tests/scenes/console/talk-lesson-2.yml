@@ -16,6 +16,7 @@
         - listitem: "demo-clustera: rec RecoveryReset · the operator is at work"
       - group:
         - button "Cancel"
+      - group: Connect kubectl
       - group: Questions that audiences ask
       - group: Lessons, replay and report
     - button "Other failures…"

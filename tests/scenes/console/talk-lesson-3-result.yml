@@ -16,6 +16,7 @@
         - button "Back to the takeaways"
         - button "Play it again"
       - paragraph: Press forward (→) for the takeaways.
+      - group: Connect kubectl
       - group: Questions that audiences ask
       - group: Lessons, replay and report
     - button "Other failures…"

@@ -15,6 +15,7 @@
       - paragraph: Press nothing. The lesson ends by itself.
       - group:
         - button "Cancel"
+      - group: Connect kubectl
       - group: Questions that audiences ask
       - group: Lessons, replay and report
     - button "Other failures…"

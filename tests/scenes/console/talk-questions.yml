@@ -15,6 +15,7 @@
       - heading "The outage is over." [level=2]
       - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5 s."
       - paragraph: Take the audience's questions.
+      - group: Connect kubectl
       - group: Questions that audiences ask
       - group: Lessons, replay and report
     - button "Other failures…"

@@ -17,6 +17,7 @@
       - group:
         - 'button "Next: Lose one pod"'
       - paragraph: Press forward (→) to start Lose one pod.
+      - group: Connect kubectl
       - group: Questions that audiences ask
       - group: Lessons, replay and report
     - button "Other failures…"

@@ -50,6 +50,8 @@ export function createEntryList(host, { panel, links, onSelect }) {
         setText(mark, entry.isDone ? "✓" : "");
         setText(title, entry.id === "ending" && !isOpen ? "Back to the ending" : entry.title);
         title.ariaCurrent = isOpen ? "step" : null;
+        // A strip has no room for the names of all of a team's steps.
+        title.classList.toggle("visually-hidden", team !== null && isStrip && !isOpen);
         setNotice(below, entry.id === note?.id && !isOpen ? note.text : "");
         if (row.tagName !== "BUTTON") return;
         row.ariaExpanded = String(isOpen || !below.hidden);

@@ -1,0 +1,99 @@
+# header: as in console/start
+#   without - heading "DemoApp" [level=1]
+#   without - link "Stage":
+#   without - /url: /stage
+#   with - heading "team-4" [level=1]
+#   with - tab "Shop"
+- main:
+  - region "Guide":
+    - group "The guide's text":
+      - list "Steps":
+        - listitem:
+          - button "✓ Connect"
+        - listitem:
+          - button "Put something at stake"
+        - listitem:
+          - button "✓ Break"
+        - listitem:
+          - button "✓ Watch"
+        - listitem:
+          - button "Fail over" [expanded]
+        - listitem:
+          - button "Repair"
+        - listitem:
+          - button "Reset"
+        - listitem:
+          - button "First drill"
+        - listitem:
+          - button "Second drill"
+      - heading "Bring the shop back with the other cluster's copy." [level=2]
+      - paragraph: testdb-federated gets the endpoints of all Services with the label federation=yes, in both clusters. The ConfigMap demoapp-route tells the shop to use it.
+      - group "The commands":
+        - code: kubectl label svc testdb federation=yes
+        - code: kubectl --context demo-clusterb label svc testdb federation=yes
+        - code: "echo 'apiVersion: v1"
+        - code: "kind: Service"
+        - code: "metadata:"
+        - code: "name: testdb-federated"
+        - code: "labels: {app.kubernetes.io/managed-by: demoapp}"
+        - code: "annotations: {federation.tigera.io/serviceSelector: federation == \"yes\"}"
+        - code: "spec:"
+        - code: "ports: [{name: redis, port: 11069}]' | kubectl apply -f -"
+        - code: "kubectl patch configmap demoapp-route --type merge --patch 'data: {service: testdb-federated}'"
+        - code: kubectl get endpoints testdb-federated
+      - button "Copy the commands"
+      - paragraph: "Afterwards: The shop answers 200. One of the two endpoints is still the silent database, so other clients may hang."
+      - status
+    - button "Connect kubectl"
+    - group:
+      - button "Start over"
+    - paragraph: Bring the shop back with the other cluster's copy.
+  - region "Live state":
+    - tabpanel "Overview":
+      - list:
+        - listitem: "demo-clustera: the shop returns 504 Timeout via testdb. The Service has 1 endpoint. Database: silent, needs repair. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "Replication between demo-clustera and demo-clusterb: paused."
+      - group "demo-clustera":
+        - link "Open shop":
+          - /url: /sites/demo-clustera
+          - text: Shop
+        - group
+      - group "demo-clusterb":
+        - link "Open shop":
+          - /url: /sites/demo-clusterb
+          - text: Shop
+        - group
+# drawn:
+#   A
+#   demo-clustera
+#   Shop
+#   504 Timeout
+#   for 2 s
+#   Service
+#   testdb
+#   1 endpoint
+#   Database
+#   silent, needs repair
+#   3 of 3 pods ready
+#   quorum
+#   Redis cluster (rec)
+#   Running
+#   B
+#   demo-clusterb
+#   Shop
+#   200 OK
+#   Service
+#   testdb
+#   1 endpoint
+#   Database
+#   serving
+#   3 of 3 pods ready
+#   quorum
+#   Redis cluster (rec)
+#   Running
+#   Active-
+#   Active
+#   replication
+#   paused
+#   no response
