@@ -13,8 +13,8 @@ const checked = { responses: 0, nullableFields: 0 };
 
 for (const [path, calls] of Object.entries(document.paths)) {
   const schema = calls.get?.responses[200]?.content?.["application/json"]?.schema;
-  // The calls with an id return the same schemas as the lists.
-  if (!schema || path.includes("{id}")) continue;
+  // The calls with an id return the same schemas as the lists. Only a team's lab has a progress.
+  if (!schema || path.includes("{id}") || path === "/api/v1/progress") continue;
   check(path, schema, await get(path.replace(/\{\w+\}/, "demo-clustera")));
   checked.responses++;
 }

@@ -113,7 +113,7 @@ public sealed partial class StartOverTests(SharedLab shared) : SharedLabTests(sh
 
     [Theory]
     [InlineData("--Lab:Bootstrap=false")]
-    [InlineData("--Lab:Bootstrap=true", "--Lab:Federation=mcs", "--Lab:DatabaseName=shopdb")]
+    [InlineData("--Lab:Bootstrap=true", "--Lab:Federation=mcs")]
     public async Task Reset_OfANewLab_ChangesNothing(params string[] settings)
     {
         await using var lab = await DemoProgram.StartAsync("0.02", settings);

@@ -58,7 +58,8 @@ public sealed class OpenApiDocumentTests(RecordedStory story) : RecordedStoryTes
         // The calls with an id return the same schemas as the lists.
         foreach (var (path, _) in document["paths"]!.AsObject().Where(path => !path.Key.Contains("{id}", StringComparison.Ordinal)))
         {
-            if (schemas.FindResponseSchema("GET", path, 200) is { } schema)
+            // Only a team's lab has a progress, and ProgressTests checks that.
+            if (path != "/api/v1/progress" && schemas.FindResponseSchema("GET", path, 200) is { } schema)
             {
                 var response = await GetAsync(path.Replace("{cluster}", "demo-clustera", StringComparison.Ordinal));
                 violations.AddRange(schemas.FindViolations(response, schema, path));

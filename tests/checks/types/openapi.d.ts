@@ -804,7 +804,7 @@ export interface components {
             incident?: (components["schemas"]["ClusterIncident"] | (never | null)) | null;
             lacksService?: boolean;
             nodes: components["schemas"]["NodesView"];
-            obstacle?: "None" | "Errors" | "NoEndpoint";
+            obstacle?: components["schemas"]["Obstacle"];
             phase: components["schemas"]["ClusterPhase"];
             repair: components["schemas"]["RepairNeed"];
             shop: components["schemas"]["TestdbStatus"];
@@ -1181,6 +1181,7 @@ export interface components {
             ready: number;
             total: number;
         };
+        Obstacle: "None" | "Errors" | "NoEndpoint";
         OperationMessage: {
             at: string;
             kind: "operation";
@@ -1413,8 +1414,10 @@ export interface components {
             isCurrent: boolean;
             isFederated: boolean;
             isListed: boolean;
+            isServiceEmpty?: boolean;
             isStarting?: boolean;
             isTunnelBroken?: boolean;
+            lacksService?: boolean;
             nodes: number;
             pods: components["schemas"]["RecordedPod"][];
             rec?: (components["schemas"]["RecordedRec"] | (never | null)) | null;
@@ -3966,11 +3969,13 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            204: {
+            200: {
                 headers: {
                     [name: string]: unknown;
                 };
-                content?: never;
+                content: {
+                    "application/json": components["schemas"]["ProgressView"];
+                };
             };
             400: {
                 headers: {

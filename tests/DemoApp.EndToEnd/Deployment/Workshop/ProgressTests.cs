@@ -31,6 +31,8 @@ public sealed class ProgressTests
         Assert.Equal(("team-3", 6, "givenUp"), ($"{kept["team"]}", (int)ended["incident"]!, $"{ended["outcome"]}"));
         Assert.Equal(outage.ToJsonString(), kept["outage"]!.ToJsonString());
         Assert.Equal("A busy day", $"{(await ReadAsync(second, $"{Address}/drills/{ended.Id()}"))["title"]}");
+        var schemas = new OpenApiSchemas(await ReadAsync(second, "/swagger/v1/swagger.json"));
+        Assert.Empty(schemas.FindViolations(kept, schemas.FindResponseSchema("GET", Address, 200)!, Address));
 
         Assert.Equal(HttpStatusCode.Unauthorized, await ForgetAsync(second, "a-wrong-passcode"));
         Assert.Equal(HttpStatusCode.OK, await ForgetAsync(second, DemoProgram.Passcode));
@@ -54,6 +56,7 @@ public sealed class ProgressTests
         await AwaitStepAsync(program, "failOver");
         await AwaitAsync(program, "a downtime", progress => (double?)progress["outage"]!["downtimeSeconds"] > 0);
         await program.DoAsync(Requests.Federate);
+        await program.DoAsync("""{"kind":"route","cluster":"demo-clustera","service":"testdb-federated"}""");
         await AwaitStepAsync(program, "repair");
         await program.RecoverDatabaseAsync();
         await AwaitAsync(program, "the repair", progress => progress["outage"]!.Status() == "repaired");

@@ -7,7 +7,7 @@ namespace DemoApp.Features.Reports.Documents;
 internal static class WriteWords
 {
     /// <summary>That shop says "All 6 of your writes are here", and a team may have used no other.</summary>
-    private const string FrameNote = "The shop inside the console does not count";
+    private const string FrameNote = "The shop inside a presenter's console does not count";
 
     /// <summary>Returns the end of a report's sentence, such as "no acknowledged write was lost. 9 of 12 writes were checked."</summary>
     public static string Describe(Report report)

@@ -7,7 +7,7 @@ namespace DemoApp.Tests.Features.Reports.Documents;
 
 public sealed class ReportHeadlineTests
 {
-    private const string NoWrites = "attendees made no writes in this run. The shop inside the console does not count.";
+    private const string NoWrites = "attendees made no writes in this run. The shop inside a presenter's console does not count.";
 
     [Theory]
     [InlineData("ok 500 504 504 failover ok", "Outage in demo-clustera", "The shop in demo-clustera was down for 3 s")]
