@@ -6,9 +6,10 @@ import { emptyFeed, reduce } from "../../wwwroot/js/shared/feed-state.js";
 const handout = ["connect", "failOver", "firstDrill"].map((id) =>
   ({ id, headline: `Do ${id}.`, text: "", commands: id === "firstDrill" ? "" : `kubectl ${id}`, after: "" }));
 
-function guideAt(progress, { phase = "Watching", selected = null } = {}) {
+function guideAt(progress, { phase = "Watching", selected = null, operations = [] } = {}) {
   const whole = { steps: [], isDrilling: false, outage: null, drills: [], ...progress };
-  return teamGuideOf({ clusters: [], outage: { phase } }, whole, { handout, selected, caption: { title: "Starting over", text: "" } });
+  const feed = { clusters: [], outage: { phase }, operations };
+  return teamGuideOf(feed, whole, { handout, selected, caption: { title: "Starting over", text: "" } });
 }
 
 for (const [situation, progress, state, expected] of [
@@ -31,6 +32,15 @@ test("Results_AfterAnOutageAndADrill_LinkToTheReportAndTheDebrief", () => {
   const debrief = { path: "/drill?debrief=d1", text: "A busy day: worked around in 2:05" };
   assert.deepEqual(resultsOf("repaired"), [{ path: "/report/r1", text: "Your outage: 1:12 of downtime" }, debrief]);
   assert.deepEqual(resultsOf("abandoned"), [debrief]);
+});
+
+test("Reset_ThatHasEnded_IsShownUntilTheTeamMovesOn", () => {
+  const reset = { kind: "reset", finishedAt: "2030-05-06T12:01:00Z" };
+  const shown = (since, latest) => guideAt({ step: "connect", since }, { operations: [latest] }).team.reset;
+  assert.equal(shown("2030-05-06T12:00:00Z", reset), reset);
+  assert.equal(shown("2030-05-06T12:01:01Z", reset), reset);
+  assert.equal(shown("2030-05-06T12:01:10Z", reset), null);
+  assert.equal(shown("2030-05-06T12:00:00Z", { ...reset, finishedAt: null }), null);
 });
 
 test("Feed_WithAProgressMessage_ReplacesThatOfTheSnapshot", () => {

@@ -27,7 +27,7 @@ function createRow(name) {
     el("td", {}, el("span.state")),
     el("td.board-outage", {}, el("div.board-bands", { role: "img" })),
     el("td.number.board-downtime"),
-    el("td.board-notes"),
+    el("td.board-notes", {}, el("span")),
     el("td.board-message", { colspan: 6 }));
 }
 
@@ -54,7 +54,7 @@ function drawRow(row, team, scaleSeconds) {
   setText(find(".state"), String(team.shopStatus ?? "Unknown"));
   drawBands(find(".board-bands"), outage?.bands ?? [], scaleSeconds);
   setText(find(".board-downtime"), typeof outage?.downtimeSeconds === "number" ? clockOf(outage.downtimeSeconds) : "");
-  setLongText(find(".board-notes"), [team.message, team.drillSummary].filter(Boolean).join(" "));
+  setLongText(find(".board-notes span"), [team.message, team.drillSummary].filter(Boolean).join(" "));
 }
 
 /**

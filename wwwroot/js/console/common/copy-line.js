@@ -56,8 +56,13 @@ export function createCopier(button, code) {
     setText(button, feedback);
     setText(status, feedback);
     clearTimeout(timer);
-    timer = setTimeout(() => { setText(button, label); setText(status, ""); }, FEEDBACK_MS);
+    timer = setTimeout(clear, FEEDBACK_MS);
   }
 
-  return { copy, status };
+  function clear() {
+    setText(button, label);
+    setText(status, "");
+  }
+
+  return { copy, clear, status };
 }

@@ -37,13 +37,16 @@ export function createTeamControls(hosts, { onChoice }) {
     show(feed, _room, { team, filled, entries }) {
       if (team === null) return;
       setup.hidden = !team.showsSetup;
-      showCommands(commands, team.commands);
+      if (recordText(commands, team.commands)) {
+        showCommands(commands, team.commands);
+        copier.clear();
+      }
       commands.hidden = copy.hidden = team.commands === "";
       setPress(copy, () => { void copier.copy(team.commands); });
       setNotice(toDrills, team.drillLink);
       for (const button of [copy, toDrills]) setFilled(button, filled === "step");
       setNotice(after, team.after && `Afterwards: ${team.after}`);
-      reset.show(resetOf(feed), feed.operations, false);
+      reset.show(team.reset, feed.operations, false);
 
       keyed(results, team.results.map(({ path }) => path), (path) => el("li", {}, el("a", { href: rooted(path), target: "_blank" })))
         .forEach(({ node }, i) => setText(node.firstChild, team.results[i].text));
@@ -60,12 +63,6 @@ export function createTeamControls(hosts, { onChoice }) {
 
 /** @param {HTMLElement} block @param {string} commands */
 function showCommands(block, commands) {
-  if (!recordText(block, commands)) return;
   block.replaceChildren(...commands.split("\n").map((line) => el("code", {}, ...wordBoxes(line))));
   block.scrollTo(0, 0);
-}
-
-/** Returns the latest operation if it is a reset that has failed. The guide's text tells of one that runs. @param {Feed} feed */
-function resetOf({ operations: [latest] }) {
-  return latest?.kind === "reset" && latest.status === "failed" && !latest.outdated ? latest : null;
 }

@@ -11,6 +11,8 @@ import { isStarting } from "../../shared/words.js";
 
 /** The page /drill lists all of them. */
 const MAX_DEBRIEFS = 2;
+/** The server may notice the step that a reset has led to only just after its end. */
+const STEP_DELAY_MS = 2000;
 const DRILL_STEPS = ["firstDrill", "secondDrill", "done"];
 /** @type {Record<string, string>} */
 const OUTCOMES = {
@@ -24,7 +26,7 @@ const OUTCOMES = {
  * @param {{ handout: HandoutStep[], selected: string | null, caption: import("../../shared/caption.js").Caption }} state
  *   `selected` is a step that somebody wants to read, although the team is at another.
  */
-export function teamGuideOf({ clusters, outage }, progress, { handout, selected, caption }) {
+export function teamGuideOf({ clusters, outage, operations }, progress, { handout, selected, caption }) {
   const open = selected ?? progress.step, section = handout.find(({ id }) => id === open);
   // Commands that are pasted now would fail, or be taken back.
   const isPaused = selected === null && !progress.isDrilling && (outage.phase === "Resetting" || clusters.some(isStarting));
@@ -44,6 +46,7 @@ export function teamGuideOf({ clusters, outage }, progress, { handout, selected,
       showsSetup: shown?.id === "connect",
       drillLink: shown && DRILL_STEPS.includes(shown.id) ? drillLinkOf(progress) : "",
       results: resultsOf(progress),
+      reset: endedResetOf(operations, progress),
     },
   };
 }
@@ -51,6 +54,16 @@ export function teamGuideOf({ clusters, outage }, progress, { handout, selected,
 /** @param {Progress["drills"][number]} drill @returns {string} such as "A busy day: repaired in 2:05" */
 export function drillWords({ title, outcome, seconds }) {
   return `${title}: ${OUTCOMES[outcome] ?? outcome} ${clockOf(seconds)}`;
+}
+
+/**
+ * A reset's result stays until the team moves on. While it runs, the guide's text tells of it.
+ * @param {Feed["operations"]} operations
+ * @param {Progress} progress
+ */
+function endedResetOf([latest], { since }) {
+  if (latest?.kind !== "reset" || !latest.finishedAt) return null;
+  return Date.parse(latest.finishedAt) + STEP_DELAY_MS >= Date.parse(since) ? latest : null;
 }
 
 /** @param {Progress} progress */

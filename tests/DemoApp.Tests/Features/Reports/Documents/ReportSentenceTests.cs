@@ -31,7 +31,8 @@ public sealed class ReportSentenceTests
 
         Assert.Equal("No outage in demo-clustera so far", ReportHeadline.Title(report));
         Assert.Equal(
-            "demo-clustera is still serving; attendees have made no writes in this run yet. The shop inside a presenter's console does not count.",
+            "demo-clustera is still serving; attendees have made no writes in this run yet. "
+                + "The shop inside a presenter's console does not count.",
             ReportHeadline.Sentence(report));
     }
 
