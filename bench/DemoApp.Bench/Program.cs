@@ -17,6 +17,7 @@ var measurements = new OrderedDictionary<string, Func<CancellationToken, Task<Fi
     ["testdb"] = TestdbThroughput.MeasureAsync,
     ["cost"] = CommandCost.MeasureAsync,
     ["keys"] = TestdbMemory.MeasureAsync,
+    ["team"] = TeamFootprint.MeasureAsync,
     ["start"] = StartTime.MeasureAsync,
     ["memory"] = MemoryUse.MeasureAsync,
     ["booth"] = BoothMemory.MeasureAsync,

@@ -21,6 +21,18 @@ internal sealed class ServerProcess(string name) : IAsyncDisposable
 
     public ConcurrentQueue<string> Output { get; } = new();
 
+    /// <summary>Further variables of its environment.</summary>
+    public Dictionary<string, string> Variables { get; } = [];
+
+    public double PeakMegabytes
+    {
+        get
+        {
+            process!.Refresh();
+            return process.PeakWorkingSet64 / (1024.0 * 1024);
+        }
+    }
+
     public double ResidentMegabytes
     {
         get
@@ -56,6 +68,10 @@ internal sealed class ServerProcess(string name) : IAsyncDisposable
             // The server must not find the user's own kubeconfig, settings or data.
             Environment = { ["HOME"] = Folder, ["XDG_DATA_HOME"] = null, ["KUBECONFIG"] = null },
         };
+        foreach (var (variable, value) in Variables)
+        {
+            process.StartInfo.Environment[variable] = value;
+        }
         process.OutputDataReceived += Record;
         process.ErrorDataReceived += Record;
         try
