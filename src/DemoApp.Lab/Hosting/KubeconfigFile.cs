@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.RegularExpressions;
 using DemoApp.Lab.Hosting.Data;
 
 namespace DemoApp.Lab.Hosting;
@@ -6,7 +7,7 @@ namespace DemoApp.Lab.Hosting;
 /// <summary>
 /// The kubeconfig: a context per cluster named as the cluster, the first one current; after them one per cluster that may only look.
 /// </summary>
-internal static class KubeconfigFile
+internal static partial class KubeconfigFile
 {
     public const string Namespace = "redis";
     private const string Presenter = "presenter";
@@ -22,6 +23,9 @@ internal static class KubeconfigFile
         var lines = kubeconfig.Split('\n', StringSplitOptions.TrimEntries);
         return lines.Contains($"- name: {Presenter}") && lines.Contains($"- name: {Viewer}");
     }
+
+    /// <summary>Returns whether a tool such as kind has added a user while KUBECONFIG named the lab's file.</summary>
+    public static bool HasOtherUsers(string kubeconfig) => UserEntry().Count(kubeconfig) > 2;
 
     public static string GetServer(LabClusterAddress cluster) => cluster.KubernetesApi.GetLeftPart(UriPartial.Authority);
 
@@ -62,4 +66,8 @@ internal static class KubeconfigFile
 
     private static void AppendUser(StringBuilder text, string name, string token) =>
         text.Append("- name: ").Append(name).Append("\n  user:\n    token: ").Append(token).Append('\n');
+
+    /// <summary>A context has the key too, but deeper.</summary>
+    [GeneratedRegex("^[- ] user:", RegexOptions.Multiline)]
+    private static partial Regex UserEntry();
 }

@@ -48,6 +48,22 @@ public sealed partial class StartOverTests(SharedLab shared) : SharedLabTests(sh
     }
 
     [Fact]
+    public async Task Reset_AfterACancelledDrillAndAnotherOperation_KeepsAUsersFederatedService()
+    {
+        await using var lab = await DemoProgram.StartAsync("0.02");
+        var drill = await PlayedDrill.BeginAsync(lab, incident: 6);
+        await lab.AskAsync("{}", $"/{drill.Id}/cancel");
+        await lab.EndedAsync(drill.Id);
+        var script = "k apply -f k8s/federation/testdb-federated.yaml; k label svc testdb-federated app.kubernetes.io/managed-by-";
+        (await lab.RunInAsync(A, script)).Succeeded();
+        await lab.BeginAsync("""{"kind":"killPods","cluster":"demo-clustera","pods":1}""");
+
+        var ended = await lab.EndedAsync(await lab.BeginAsync(Requests.Reset), "succeeded");
+
+        Assert.EndsWith($"Left unchanged: the Service testdb-federated in {A}.", $"{ended["result"]}", StringComparison.Ordinal);
+    }
+
+    [Fact]
     [FullTier("A recovery at the default pace keeps the reset running for a minute.")]
     public async Task Reset_WhileATeammateFailsOver_TakesThatBackToo()
     {

@@ -16,7 +16,7 @@ internal sealed class LinkerdMesh(ClusterContext cluster, Informers informers, P
 {
     public const string MemberLabel = "mirror.linkerd.io/federated";
     private const string Prefix = "mirror.linkerd.io/";
-    private const string MirroredLabel = Prefix + "mirrored-service";
+    public const string MirroredLabel = Prefix + "mirrored-service";
     private const string LocalMembers = "multicluster.linkerd.io/local-discovery";
     private const string RemoteMembers = "multicluster.linkerd.io/remote-discovery";
     private const string Suffix = "-federated";

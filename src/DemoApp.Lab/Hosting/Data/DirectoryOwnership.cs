@@ -19,8 +19,9 @@ internal static class DirectoryOwnership
         }
     }
 
-    /// <summary>Returns the folders that have a cluster's objects or a database's files.</summary>
+    /// <summary>Returns the folders with a cluster's objects or a database's files, but no copy such as NAME.bak.</summary>
     public static IEnumerable<string> FindOwnClusters(string root) => LabDirectory.ClustersIn(root)
+        .Where(cluster => Path.GetFileName(cluster).All(letter => letter is (>= 'a' and <= 'z') or (>= '0' and <= '9') or '-'))
         .Where(cluster => File.Exists(LabDirectory.StateIn(cluster)) || VolumeFormat.EnumerateFiles(cluster).Any());
 
     /// <summary>Includes the backups of damaged files, and the drafts of an interrupted write.</summary>

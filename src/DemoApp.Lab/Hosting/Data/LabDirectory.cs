@@ -45,6 +45,7 @@ internal sealed class LabDirectory : IDisposable
             guard = DirectoryLock.Acquire(options.DataDirectory);
             var directory = new LabDirectory(Path.GetFullPath(options.DataDirectory), guard);
             DirectoryFormat.WriteVersion(directory.Root);
+            directory.KeepExtendedKubeconfig();
             if (options.Reset)
             {
                 directory.Empty();
@@ -105,6 +106,17 @@ internal sealed class LabDirectory : IDisposable
     }
 
     public void Dispose() => guard.Dispose();
+
+    /// <summary>Each start writes the kubeconfig again, which would lose the credentials that somebody has added to it.</summary>
+    private void KeepExtendedKubeconfig()
+    {
+        if (File.Exists(Kubeconfig) && KubeconfigFile.HasOtherUsers(File.ReadAllText(Kubeconfig)))
+        {
+            var kept = $"{Kubeconfig}.yours-{File.GetLastWriteTimeUtc(Kubeconfig):yyyyMMdd-HHmmss-fff}";
+            File.Move(Kubeconfig, kept);
+            damage.Add($"{Kubeconfig} had users that are not the lab's, and has been recreated. Your file was saved as {kept}");
+        }
+    }
 
     private void Empty()
     {

@@ -103,6 +103,10 @@ internal sealed class DrillRestore(
             {
                 await states.Commands(name).Drill.UndoAsync(before.MemorySize, before.IsCordoned, ct);
             }
+            if (pending is null && !keepsObjects)
+            {
+                await states.Commands(name).Drill.AdoptFederatedServiceAsync(ct);
+            }
             if (states.Current.Answers(name))
             {
                 await canary.DeleteAsync(name, drill.Setup.Name, ct);

@@ -131,6 +131,23 @@ public sealed class LabDirectoryTests : IDisposable
         Assert.Contains("did not write: kubeconfig.", Refusal(), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Kubeconfig_ToWhichAToolHasAddedAUser_IsKeptBesideTheNewOne(bool isReset)
+    {
+        Open().Dispose();
+        Open().Dispose();
+        var extended = File.ReadAllText(Path.Combine(Root, "kubeconfig")) + "- name: kind-a\n  user:\n    token: mine\n";
+        Write("kubeconfig", extended);
+
+        using var again = Open(isReset);
+
+        var kept = Assert.Single(Directory.GetFiles(Root, "kubeconfig.yours-*"));
+        Assert.Equal(extended, File.ReadAllText(kept));
+        Assert.EndsWith($"Your file was saved as {kept}", Assert.Single(again.Directory.Damage), StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Directory_OfTheFirstReleaseWithItsKubeconfig_Opens()
     {
@@ -148,7 +165,11 @@ public sealed class LabDirectoryTests : IDisposable
     {
         Open().Dispose();
         var token = File.ReadAllText(Path.Combine(Root, "pki", "token"));
-        string[] users = [Write("clusters/prod/apps.yaml", "mine"), Write("pki/prod.key", "mine"), Write("pki/token.txt", "mine")];
+        string[] users =
+        [
+            Write("clusters/prod/apps.yaml", "mine"), Write("clusters/own.bak/kubernetes.jsonl", ""), Write("pki/prod.key", "mine"),
+            Write("pki/token.txt", "mine"),
+        ];
         string[] labs =
         [
             Write("clusters/own/kubernetes.jsonl", ""), Write("clusters/guest/guest-0/log-0000000000000000", ""),

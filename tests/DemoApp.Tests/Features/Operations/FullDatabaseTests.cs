@@ -27,12 +27,14 @@ public sealed class FullDatabaseTests : IAsyncLifetime
         await using var redis = await ConnectionMultiplexer.ConnectAsync(
             program.Services.GetRequiredService<TestdbSites>().Home.Config.Testdb);
         var database = redis.GetDatabase();
-        await database.StringSetAsync("myapp:setting", "1");
+        RedisKey[] others = ["myapp:setting", $"shop:cart:{new string('e', 32)}", $"shop:cart:{new string('f', 32)}"];
+        await Task.WhenAll(database.StringSetAsync(others[0], "1"), database.StringSetAsync(others[1], "1"));
+        await database.HashSetAsync(others[2], "sku-17", 2);
         using var client = program.Client(presenter: true);
 
         await FillWithCartsAsync(client, database);
         await WaitForSuccessAsync(client, await ResetAsync(client));
-        Assert.True(await database.KeyExistsAsync("myapp:setting"));
+        Assert.DoesNotContain(false, await Task.WhenAll(others.Select(key => database.KeyExistsAsync(key))));
     }
 
     private static async Task FillWithCartsAsync(HttpClient client, IDatabase database)
@@ -47,7 +49,8 @@ public sealed class FullDatabaseTests : IAsyncLifetime
                 {
                     for (; keys < 1000; keys++)
                     {
-                        await database.StringSetAsync($"shop:cart:{keys:x32}", new string('x', 10_000));
+                        var lines = Enumerable.Range(1, 100).Select(n => new HashEntry($"{n}@r{n}:a:mug:1", n));
+                        await database.HashSetAsync($"shop:cart:{keys:x32}", [.. lines]);
                     }
                 });
                 return (Status: await StatusAsync(client, "/"), Plan: $"{await PostResetAsync(client, "?validateOnly=true")}");
