@@ -51,7 +51,8 @@ internal static class SecurityHeaders
         headers["Referrer-Policy"] = SameOrigin;
         headers.XFrameOptions = IsShop(http.Request.Path) ? "SAMEORIGIN" : Deny;
         headers["Cross-Origin-Resource-Policy"] = SameOrigin;
-        headers["Permissions-Policy"] = Nothing;
+        // This policy applies only to documents, and a phone would download it with each of the shop's two dozen files.
+        headers["Permissions-Policy"] = http.Request.Path.StartsWithSegments("/assets") ? StringValues.Empty : Nothing;
         headers[Marker] = Here;
         headers.ContentSecurityPolicy = PolicyFor(http.Request.Path);
         return next(http);
