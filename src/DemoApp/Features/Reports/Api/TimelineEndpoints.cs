@@ -41,10 +41,14 @@ internal sealed class TimelineAnswers(EventLog events, SecondLog seconds, Reques
         }
         ImmutableArray<string> names = [.. tallies.All.Select(tally => tally.Site)];
         var begin = DateTimeOffset.FromUnixTimeSeconds(Math.Clamp(from, 0, now));
+        var listed = EventsAfter(seen, isHidden);
+        if (after is null)
+        {
+            listed = (seen == 0 ? ListBeforeStart(isHidden) : []).Concat(listed).Where(e => e.At >= begin);
+        }
         var bytes = JsonSerializer.SerializeToUtf8Bytes(
             new TimelineAnswer(
-                DateTimeOffset.FromUnixTimeSeconds(now), SecondColumns.Of(names, seconds.Between(from)),
-                [.. EventsAfter(seen, isHidden).Where(e => after is not null || e.At >= begin)], key.Sequence)
+                DateTimeOffset.FromUnixTimeSeconds(now), SecondColumns.Of(names, seconds.Between(from)), [.. listed], key.Sequence)
             {
                 Bands = ShareBands(names, time.GetUtcNow()),
                 Start = after is null ? Replay(isHidden).ClustersBefore(begin) : null,
@@ -79,6 +83,13 @@ internal sealed class TimelineAnswers(EventLog events, SecondLog seconds, Reques
 
     private IEnumerable<TimelineEvent> EventsAfter(long seen, bool isHidden) =>
         seen >= events.Sequence ? [] : Replay(isHidden).EventsAfter(seen);
+
+    /// <summary>The operations from before a restart all have the number 0, so only a first answer has them.</summary>
+    private IEnumerable<TimelineEvent> ListBeforeStart(bool isHidden)
+    {
+        var earlier = events.ListBeforeStart();
+        return EventAnnotations.Add(new([], default), isHidden ? HiddenReport.WithoutCause(earlier) : earlier);
+    }
 
     private ReplayedLog Replay(bool isHidden)
     {

@@ -35,7 +35,7 @@ internal sealed class EventLog
         }
     }
 
-    /// <summary>Keeps an event from before this process started. It is not on the axis, because the store has no order.</summary>
+    /// <summary>Keeps an event from before this process started. It gets no number, because the store has no order.</summary>
     public void AddBeforeStart(TimelineEvent past)
     {
         lock (gate)

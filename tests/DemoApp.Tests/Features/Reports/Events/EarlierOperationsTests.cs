@@ -1,5 +1,7 @@
+using System.Text.Json.Nodes;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Reports.Api;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Runs;
@@ -29,6 +31,10 @@ public sealed class EarlierOperationsTests
         var report = lab.Replica.Get<ReportWriter>().BuildCurrent(lab.Replica.Get<RunBook>().Current!);
         Assert.Equal([BreakKind.Id], ListKinds(lab.Replica.Get<EventLog>().After(0)));
         Assert.Equal([BreakKind.Id], ListKinds(report.Events));
+        var timeline = JsonNode.Parse(lab.Replica.Get<TimelineAnswers>().Since(minutes: 15, after: null, seen: 0, isHidden: false))!;
+        var times = timeline["events"]!.AsArray().Select(change => (DateTimeOffset)change!["at"]!).ToArray();
+        Assert.Equal(reset.FinishedAt, times[0]);
+        Assert.Equal(times.Order(), times);
     }
 
     private static IEnumerable<string> ListKinds(IEnumerable<TimelineEvent> events) =>
