@@ -7,7 +7,6 @@ import { followCaption } from "../shared/room-caption.js";
 import { createConnection } from "./common/connection.js";
 import { orReload } from "./common/lazy.js";
 import { createGuide } from "./guide/guide.js";
-import { createReader } from "./guide/reader.js";
 import { createHeader } from "./header/console-header.js";
 import { forgetOn, sessionEnded } from "./header/session.js";
 import { createStop } from "./header/stop.js";
@@ -29,7 +28,7 @@ const stop = createStop(), notices = createNotices(byId("notices")), operations 
 const views = createViews(byId("tabs"));
 const shop = createShopPanel({ panel: byId("shop"), toggle: byId("shop-toggle"), panes: byId("panes") }, views);
 const guide = createGuide(
-  { guide: byId("guide"), entries: byId("entries"), announcements: byId("announcements") },
+  { guide: byId("guide"), entries: byId("entries"), reader: byId("reader"), announcements: byId("announcements") },
   { onChange: tick, onReopen: (entry) => presenter?.controls?.reopen(entry) });
 const overview = createOverview(
   {
@@ -37,7 +36,7 @@ const overview = createOverview(
     lesson: byId("lesson"), figures: guide.figures,
   },
   (action) => presenter?.controls?.startAction(action));
-const follow = followCaption(), reader = createReader(byId("reader"));
+const follow = followCaption();
 
 /** @type {ReturnType<typeof import("./presenter.js").createPresenter> | null} */
 let presenter = null;
@@ -85,7 +84,6 @@ function tick() {
   const room = { ...follow(feed), ending, waits: ending === null ? "" : waitSentence(report, ending), now };
   const speaker = presenter?.controls?.speaker() ?? null, isOnTop = placeOf(byId("guide")) === "top";
   const model = guide.show(feed, room, { isPresenter: signedIn, speaker, isOnTop, report, lost });
-  reader.show(feed, model);
   // A presenter sees each result at its button, and a strip has no room for the list.
   const operationsHost = byId(signedIn || isOnTop ? "view-events" : "reader-operations");
   if (operations.element.parentElement !== operationsHost) operationsHost.prepend(operations.element);
@@ -94,7 +92,6 @@ function tick() {
   if (!lost) shop.show(feed.clusters);
   notices.show(feed, since, lost);
   void views.show(feed, since, lost);
-  presenter?.show(feed, room, model);
 }
 
 async function checkSession() {
@@ -118,7 +115,7 @@ async function setSignedIn(value) {
     presenter?.remove();
     presenter = null;
   }
-  reader.showSession(signedIn, sessionEnded(signedIn));
+  guide.setSession(presenter, sessionEnded(signedIn));
   header.showPresenter(signedIn);
   stop.showPresenter(signedIn);
   operations.showPresenter(signedIn);

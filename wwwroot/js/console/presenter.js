@@ -6,8 +6,6 @@ import { createTeamControls } from "./guide/team-controls.js";
 import { createRefreshRate } from "./shop/refresh-rate.js";
 import { createSetupCheck } from "./views/setup-check.js";
 
-/** @import { Feed } from "../../../tests/checks/types/api.js" */
-
 /**
  * @param {import("./guide/controls.js").Hosts & { room: HTMLElement, setup: HTMLElement }} hosts
  * @param {import("./guide/controls.js").Handlers} handlers
@@ -22,10 +20,10 @@ export function createPresenter(hosts, handlers) {
   hosts.setup.replaceChildren(createSetupCheck());
   return {
     controls,
-    /** @param {Feed} feed @param {import("./guide/model.js").Room} room @param {import("./guide/model.js").GuideModel} model */
-    show(feed, room, model) {
-      (team ?? controls)?.show(feed, room, model);
-      rate.show(feed);
+    /** @param {import("./guide/model.js").GuideModel} model */
+    show(model) {
+      (team ?? controls)?.show(model);
+      rate.show(model.feed);
     },
     remove() {
       (team ?? controls)?.remove();

@@ -13,7 +13,7 @@ import { createFoot } from "./foot.js";
 import { createNextStep } from "./next-step.js";
 import { closeFolds, revealAct } from "./reveal.js";
 
-/** @import { Action, Call, Feed, GuideEntry } from "../../../../tests/checks/types/api.js" */
+/** @import { Action, Call, GuideEntry } from "../../../../tests/checks/types/api.js" */
 /** @import { GuideModel, Press, Room } from "./model.js" */
 /** @typedef {Record<"guide" | "talk" | "panels" | "entry" | "foot", HTMLElement>} Hosts `guide` carries the server's texts in its dataset. */
 /** @typedef {{ onChoice: (choice: Partial<import("./choices.js").Choices>) => void }} Handlers */
@@ -26,7 +26,7 @@ export function createGuideControls(hosts, { onChoice }) {
   const commands = createCommands(dataset.kubeconfig);
   const foot = createFoot({ onAction: startAction, onCommand: tell, onChoice, explanations });
   const lessons = createLessonClicker(), invitation = followInvitation(), arrivals = createArrivals();
-  /** @type {{ feed: Feed, room: Room, model: GuideModel } | null} */
+  /** @type {GuideModel | null} */
   let shown = null;
 
   /** Resolves when the page shows the effect: the operation, or the dialog. @param {Action} action */
@@ -58,10 +58,10 @@ export function createGuideControls(hosts, { onChoice }) {
   /** Outside a talk the keys are left to the page, so that they scroll it. @param {KeyboardEvent} event */
   function onKey(event) {
     if (shown === null) return;
-    if (event.key === "Escape") return onEscape(shown.model);
+    if (event.key === "Escape") return onEscape(shown);
     if (!isForClicker(event)) return;
-    if (shown.model.mode === "talk") onTalkKey(event, shown.room);
-    else if (isFinale(shown.feed)) onFinaleKey(event, shown.model);
+    if (shown.mode === "talk") onTalkKey(event, shown.room);
+    else if (isFinale(shown.feed)) onFinaleKey(event, shown);
   }
 
   /** @param {GuideModel} model */
@@ -94,7 +94,7 @@ export function createGuideControls(hosts, { onChoice }) {
 
   /** After a click with the mouse in a talk, Space must not press that button again. @param {MouseEvent} event */
   function releaseFocus({ target, detail: clicks }) {
-    if (shown?.model.mode === "talk" && clicks > 0 && target instanceof Element) target.closest("button")?.blur();
+    if (shown?.mode === "talk" && clicks > 0 && target instanceof Element) target.closest("button")?.blur();
   }
 
   // Capturing lets the clicker take the arrow keys before the tabs do.
@@ -111,19 +111,19 @@ export function createGuideControls(hosts, { onChoice }) {
     reopen: ({ id }) => send(id === "ending" ? closeLesson() : showLessonResult(id)),
     /** @returns {import("../talk/script.js").Speaker} */
     speaker: () => ({ notes, hasPhones: invitation.current()?.startWith.length === 0 }),
-    /** @param {Feed} feed @param {Room} room @param {GuideModel} model */
-    show(feed, room, model) {
-      const { guide } = feed.outage;
-      if (!guide) return;
-      const hasNewLines = model.script !== null && model.script.lines.join() !== shown?.model.script?.lines.join();
-      shown = { feed, room, model };
+    /** @param {GuideModel} model */
+    show(model) {
+      const { feed, room } = model;
+      if (model.mode === "plain") return;
+      const hasNewLines = model.script !== null && model.script.lines.join() !== shown?.script?.lines.join();
+      shown = model;
       void invitation.update(feed.epoch);
       arrivals.show(feed);
       lessons.show(feed);
       if (model.script !== null) talk.show(model.script, room);
-      next.show(feed, guide, model);
-      commands.show(feed, guide, model);
-      foot.show(feed, guide, model, { story: room.story, invitation: invitation.current() });
+      next.show(model);
+      commands.show(model);
+      foot.show(model, invitation.current());
       dialog.show(feed);
       if (hasNewLines) revealAct(hosts.guide);
     },

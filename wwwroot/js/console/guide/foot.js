@@ -6,7 +6,7 @@ import { controls } from "../common/connection.js";
 import { createOtherActions } from "../operations/other-actions.js";
 import { createStartPanel } from "../talk/start-panel.js";
 
-/** @import { Action, Feed, Guide, Story } from "../../../../tests/checks/types/api.js" */
+/** @import { Action } from "../../../../tests/checks/types/api.js" */
 
 /**
  * @param {import("./controls.js").Handlers & { onAction: (action: Action) => unknown,
@@ -32,14 +32,9 @@ export function createFoot({ onAction, onCommand, onChoice, explanations }) {
     panels: [unfinished, other.element, start.panel],
     elements: [start.notes, el("div.foot-buttons", {}, toMore, start.buttons, row)],
     closePanel: () => open(null),
-    /**
-     * @param {Feed} feed
-     * @param {Guide} guide
-     * @param {import("./model.js").GuideModel} model
-     * @param {{ story: Story | null, invitation: import("../../shared/api.js").Invitation | null }} state
-     */
-    show(feed, { offersStory }, model, { story, invitation }) {
-      const { mode, panel, isStrip, filled, startOver: reset, pause: toggle } = model;
+    /** @param {import("./model.js").GuideModel} model @param {import("../../shared/api.js").Invitation | null} invitation */
+    show(model, invitation) {
+      const { feed, mode, panel, isStrip, filled, offersStory, startOver: reset, pause: toggle } = model;
       const hasList = !isStrip && (panel === null || panel === "more");
       toMore.hidden = !isStrip;
       setText(toMore, mode === "talk" ? "Notes and more" : "Lessons and more");
@@ -61,20 +56,9 @@ export function createFoot({ onAction, onCommand, onChoice, explanations }) {
       else start.clear();
       other.setOpen(panel === "other");
       other.show(feed);
-      setNotice(unfinished, story && needsAttention(story, feed) ? `The story ended early. ${story.result}` : "");
+      setNotice(unfinished, model.unfinished);
     },
   };
-}
-
-/**
- * A story that has left nothing behind is named only if it has failed, and only until the next operation.
- * @param {Story} story
- * @param {Feed} feed
- */
-function needsAttention(story, { operations }) {
-  if (story.finishedAt === null) return false;
-  const end = Date.parse(story.finishedAt), isLatest = operations.every(({ startedAt }) => Date.parse(startedAt) <= end);
-  return Boolean(story.undo) || (story.status === "failed" && isLatest);
 }
 
 /** @param {string} label @param {() => void} [onPress] @returns {HTMLButtonElement} */

@@ -1,17 +1,18 @@
 // @ts-check
-// Holds this browser's choices, and draws the part of the guide that everyone sees. guide.css reads the rest from the attributes.
+// Holds this browser's choices, and draws the guide from its model. guide.css reads the rest from the attributes.
 import { el, setSentence, setText } from "../../shared/dom.js";
 import { rooted } from "../../shared/root.js";
 import { NO_CHOICES, updateChoices } from "./choices.js";
 import { createEntryList } from "./entry-list.js";
 import { guideOf } from "./model.js";
+import { createReader } from "./reader.js";
 import { closeFolds } from "./reveal.js";
 
-/** @import { Feed, GuideEntry, Report } from "../../../../tests/checks/types/api.js" */
+/** @import { Feed, GuideEntry } from "../../../../tests/checks/types/api.js" */
 /** @import { Browser, GuideModel, Room } from "./model.js" */
 
 /**
- * @param {Record<"guide" | "entries" | "announcements", HTMLElement>} hosts
+ * @param {Record<"guide" | "entries" | "reader" | "announcements", HTMLElement>} hosts
  * @param {{ onChange: () => void, onReopen: (entry: GuideEntry) => void }} handlers The server reopens an entry that is done.
  */
 export function createGuide(hosts, { onChange, onReopen }) {
@@ -21,10 +22,12 @@ export function createGuide(hosts, { onChange, onReopen }) {
   const links = el("span.run-links", { hidden: true }, replay, open);
   const caption = el("div", { id: "caption" }, title, text, figures), controls = el("div", { id: "act" });
   const panel = el("div.entry-panel", {}, el("div.guide-words", {}, caption, toOverview, advice), controls);
-  const list = createEntryList(hosts.entries, { panel, links, onSelect });
+  const list = createEntryList(hosts.entries, { panel, links, onSelect }), reader = createReader(hosts.reader);
   const [headline, failure] = hosts.announcements.children;
   const handout = hosts.guide.dataset.handout ? JSON.parse(hosts.guide.dataset.handout) : undefined;
   let choices = NO_CHOICES;
+  /** A presenter's or a team's controls, which load after the sign-in. @type {{ show: (model: GuideModel) => void } | null} */
+  let signedIn = null;
 
   /** @param {Partial<typeof choices>} choice */
   function choose(choice) {
@@ -39,15 +42,29 @@ export function createGuide(hosts, { onChange, onReopen }) {
     choose({ lesson: hasResult || !entry.text || entry.id === choices.lesson ? null : entry.id });
   }
 
-  /** @param {GuideModel} model @param {boolean} lost */
-  function showWords({ words, step, showsCaption, showsFigures, hasResult, announcement }, lost) {
+  /** Draws the whole guide, for a visitor, a presenter and a team alike. @param {GuideModel} model */
+  function view(model) {
+    const { mode, panel: openPanel, filled, isStrip, reportId } = model;
+    Object.assign(hosts.guide.dataset, { mode, panel: openPanel ?? "none", filled: filled ?? "none", form: isStrip ? "strip" : "list" });
+    hosts.guide.toggleAttribute("data-spoken", model.isSpoken);
+    hosts.guide.toggleAttribute("data-team", model.team !== null);
+    showWords(model);
+    links.hidden = reportId === null;
+    if (reportId !== null) [replay.href, open.href] = [rooted(`/replay/${reportId}`), rooted(`/report/${reportId}`)];
+    list.show(model);
+    reader.show(model);
+    signedIn?.show(model);
+  }
+
+  /** @param {GuideModel} model */
+  function showWords({ words, step, showsCaption, showsFigures, hasResult, announcement, isStale }) {
     setText(title, words.headline);
     title.hidden = words.headline === "";
     setSentence(text, words.text);
     setSentence(advice, step.advice);
     figures.hidden = !showsFigures;
     toOverview.hidden = !hasResult;
-    caption.classList.toggle("stale", lost);
+    caption.classList.toggle("stale", isStale);
     caption.classList.toggle("visually-hidden", !showsCaption);
     setText(headline, announcement.headline);
     setText(failure, announcement.failure);
@@ -59,21 +76,18 @@ export function createGuide(hosts, { onChange, onReopen }) {
     /** Holds the figures of an ending that the overview has no place for. */
     figures,
     choose,
-    /** @param {Feed} feed @param {Room} room @param {Omit<Browser, "choices"> & { report: Report | null, lost: boolean }} page */
-    show(feed, room, { report, lost, ...browser }) {
+    /** @param {typeof signedIn} parts @param {boolean} hasEnded whether this browser had a session that is no longer valid */
+    setSession(parts, hasEnded) {
+      signedIn = parts;
+      reader.showSession(parts !== null, hasEnded);
+    },
+    /** @param {Feed} feed @param {Room} room @param {Omit<Browser, "choices">} browser */
+    show(feed, room, browser) {
       const { failedAt } = choices;
       choices = updateChoices(choices, feed, { story: room.story, isOnTop: browser.isOnTop });
       if (browser.isOnTop && choices.failedAt > failedAt) closeFolds(hosts.guide);
       const model = guideOf(feed, room, { ...browser, choices, handout });
-      const { mode, panel: openPanel, filled, isStrip } = model;
-      Object.assign(hosts.guide.dataset, { mode, panel: openPanel ?? "none", filled: filled ?? "none", form: isStrip ? "strip" : "list" });
-      hosts.guide.toggleAttribute("data-spoken", model.isSpoken);
-      hosts.guide.toggleAttribute("data-team", model.team !== null);
-      showWords(model, lost);
-      // The links lead to the outage, and a strip does not show that beside a lesson. A team has them in its results.
-      links.hidden = report === null || model.team !== null || (isStrip && room.lesson !== null);
-      if (report !== null) [replay.href, open.href] = [rooted(`/replay/${report.id}`), rooted(`/report/${report.id}`)];
-      list.show(model);
+      view(model);
       return model;
     },
   };

@@ -4,6 +4,7 @@ import { forwardCommand, forwardLine, isFinale, nextLesson } from "../../shared/
 import { forwardCommand as storyCommand, isTold, nextLine } from "../../shared/story.js";
 import { scriptOf } from "../talk/script.js";
 import { guideWords, lessonNote } from "./guide-words.js";
+import { progressOf } from "./progress.js";
 import { teamGuideOf } from "./team-model.js";
 
 /** @import { Action, Ending, Feed, Guide, GuideEntry, Lesson, Story } from "../../../../tests/checks/types/api.js" */
@@ -25,6 +26,8 @@ import { teamGuideOf } from "./team-model.js";
  * @property {import("../talk/script.js").Speaker | null} speaker null until the presenter's controls have loaded
  * @property {import("./team-model.js").HandoutStep[]} [handout] Only a team's lab has it.
  * @property {boolean} isOnTop whether the guide lies above the view, because it has no room at its side
+ * @property {{ id: string } | null} [report] the report of the ending that is shown
+ * @property {boolean} [lost] whether the feed has stopped
  */
 /**
  * "finale" is a talk's takeaways, and the lessons that follow them. "plain" is a Redis without Kubernetes, whose guide the server renders.
@@ -53,6 +56,8 @@ export function guideOf(feed, room, browser) {
     ...(isPresenter ? signedIn : {}),
     ...parts,
     isSpoken: false,
+    // A team has its report among its results.
+    reportId: null,
     showsCaption: true,
     showsFigures: false,
     hasResult: false,
@@ -62,7 +67,7 @@ export function guideOf(feed, room, browser) {
 }
 
 /** @param {Feed} feed @param {Room} room @param {Browser} browser */
-function outageGuideOf(feed, room, { choices, isPresenter, speaker, isOnTop }) {
+function outageGuideOf(feed, room, { choices, isPresenter, speaker, isOnTop, report, lost }) {
   const { guide, lessons: menu, screen } = feed.outage, { story, lesson, ending } = room;
   const isAtEnding = screen !== "Live" && Boolean(menu);
   const preview = guide?.lessons.find(({ id }) => isPresenter && isAtEnding && id === choices.lesson) ?? null;
@@ -77,6 +82,10 @@ function outageGuideOf(feed, room, { choices, isPresenter, speaker, isOnTop }) {
   const isStrip = isOnTop && panel === null;
 
   return {
+    /** The forms and dialogs make their own plans from the feed and the room. */
+    feed,
+    room,
+    isStale: lost === true,
     mode,
     isSpoken,
     panel,
@@ -92,6 +101,12 @@ function outageGuideOf(feed, room, { choices, isPresenter, speaker, isOnTop }) {
     step,
     cue: cueOf(feed, room, mode),
     again: mode !== "talk" && offer?.played ? offer.action : null,
+    progress: progressOf(feed, guide ?? { cancellable: [] }),
+    commands: commandsOf(feed, mode === "desk" && !isStrip),
+    // The links lead to the outage, and a strip does not show that beside a lesson.
+    reportId: report && !(isStrip && lesson !== null) ? report.id : null,
+    offersStory: guide?.offersStory === true,
+    unfinished: story && needsAttention(story, feed) ? `The story ended early. ${story.result}` : "",
     startOver: startOverOf(guide, mode, isStrip),
     pause: isStrip && mode === "talk" ? pauseOf(story) : null,
     entries: {
@@ -133,6 +148,29 @@ function stepOf(feed, { story, now }, mode, preview) {
   }
   if (action) return { advice, label: action.label, press: { action } };
   return { advice, label: waiting ? `${waiting} …` : "", press: null };
+}
+
+/**
+ * The break's line is the workshop's own, so it stays outside the fold where there is room.
+ * @param {Feed} feed
+ * @param {boolean} hasRoom
+ */
+function commandsOf({ operations, outage: { guide, screen } }, hasRoom) {
+  const lines = guide && screen === "Live" ? guide.next.kubectl : [];
+  const isBreaking = operations.some(({ kind, status }) => kind === "break" && status === "running");
+  const isBreak = guide?.current === "break" && (isBreaking || guide.next.action?.request.kind === "break");
+  return isBreak && hasRoom ? { outside: lines, folded: [] } : { outside: [], folded: lines };
+}
+
+/**
+ * A story that has left nothing behind is named only if it has failed, and only until the next operation.
+ * @param {Story} story
+ * @param {Feed} feed
+ */
+function needsAttention(story, { operations }) {
+  if (story.finishedAt === null) return false;
+  const end = Date.parse(story.finishedAt), isLatest = operations.every(({ startedAt }) => Date.parse(startedAt) <= end);
+  return Boolean(story.undo) || (story.status === "failed" && isLatest);
 }
 
 /** @param {Action | null | undefined} action */

@@ -5,9 +5,7 @@ import { setFilled, setPress } from "../common/buttons.js";
 import { controls } from "../common/connection.js";
 import { limitNote, showSteps } from "../operations/operations.js";
 import { createResultLine } from "../operations/result-line.js";
-import { progressOf } from "./progress.js";
 
-/** @import { Feed, Guide } from "../../../../tests/checks/types/api.js" */
 /** @import { GuideModel, Press } from "./model.js" */
 
 /** An error is about one press. If DemoApp stays away, the console's banner says so. */
@@ -24,9 +22,9 @@ export function createNextStep({ onPress }) {
   const step = el("div.guide-step", {}, buttons, cue, error, upcoming);
   let errorTimer = 0;
 
-  /** @param {Feed} feed @param {Guide} guide @param {GuideModel} model */
-  function showProgress(feed, guide, { mode }) {
-    const shown = progressOf(feed, guide), operation = mode === "talk" ? null : shown.result;
+  /** @param {GuideModel} model */
+  function showProgress({ feed, mode, progress: shown }) {
+    const operation = mode === "talk" ? null : shown.result;
     result.show(operation, feed.operations, false);
     showSteps(steps, shown.steps);
     progress.hidden = operation === null && shown.steps.length === 0;
@@ -43,8 +41,8 @@ export function createNextStep({ onPress }) {
       clearTimeout(errorTimer);
       errorTimer = setTimeout(() => { error.hidden = true; }, ERROR_MS);
     },
-    /** @param {Feed} feed @param {Guide} guide @param {GuideModel} model */
-    show(feed, guide, model) {
+    /** @param {GuideModel} model */
+    show(model) {
       const { step: { label: text, press }, again: replay } = model;
       setSentence(label, text);
       button.hidden = text === "";
@@ -57,7 +55,7 @@ export function createNextStep({ onPress }) {
       step.hidden = buttons.hidden && model.cue === "";
       setSentence(cue, model.cue);
       setSentence(upcoming, model.script?.upcoming);
-      showProgress(feed, guide, model);
+      showProgress(model);
     },
   };
 }

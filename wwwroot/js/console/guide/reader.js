@@ -3,8 +3,6 @@
 import { setFilled } from "../common/buttons.js";
 import { createFindingForm } from "./finding-form.js";
 
-/** @import { Feed } from "../../../../tests/checks/types/api.js" */
-
 /** @param {HTMLElement} panel */
 export function createReader(panel) {
   /** @param {string} name */
@@ -15,8 +13,8 @@ export function createReader(panel) {
   part("hidden-cause").append(finding.element);
 
   return {
-    /** @param {Feed} feed @param {import("./model.js").GuideModel} model */
-    show(feed, { filled }) {
+    /** @param {import("./model.js").GuideModel} model */
+    show({ feed, filled }) {
       if (signInButton) setFilled(signInButton, filled === "signIn");
       part("operations").hidden = feed.hiddenMode === true;
       part("hidden-cause").hidden = feed.hiddenMode !== true;

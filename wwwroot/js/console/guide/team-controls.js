@@ -10,7 +10,7 @@ import { kubectlSetupParts } from "../common/kubectl-setup.js";
 import { createActionDialog } from "../operations/action-dialog.js";
 import { createResultLine } from "../operations/result-line.js";
 
-/** @import { Action, Feed } from "../../../../tests/checks/types/api.js" */
+/** @import { Action } from "../../../../tests/checks/types/api.js" */
 
 const START_OVER = /** @type {Action} */ ({ name: "Start over", label: "Start over", request: { kind: "reset" } });
 const WHOLE_TEAM = "This affects your whole team, so ask the others first. Your results are kept.";
@@ -33,8 +33,8 @@ export function createTeamControls(hosts, { onChoice }) {
     results, el("div.foot-buttons", {}, el("div.button-row.guide-buttons", {}, connect, controls("div", startOver))));
 
   return {
-    /** @param {Feed} feed @param {unknown} _room @param {import("./model.js").GuideModel} model */
-    show(feed, _room, { team, filled, entries }) {
+    /** @param {import("./model.js").GuideModel} model */
+    show({ feed, team, filled, entries }) {
       if (team === null) return;
       setup.hidden = !team.showsSetup;
       if (recordText(commands, team.commands)) {
