@@ -25,7 +25,7 @@ function choicesAfter(scenes, first = {}, isOnTop = false) {
 }
 
 for (const [scene, mode, label, hasStartOver] of [
-  ["start", "desk", "Break demo-clustera", false],
+  ["start", "desk", "Break demo-clustera", true],
   ["desk-break", "desk", "Breaking demo-clustera …", true],
   ["desk-watch", "desk", "Fail over to demo-clusterb", true],
   ["desk-fail-over", "desk", "Repair demo-clustera", true],

@@ -41,243 +41,243 @@
           - listitem:
             - group:
               - text: ▸
-              - time: 11:39:50
-              - text: Fail over Failover set up in 0.8 s. by presenter
+              - time: 21:25:37
+              - text: Fail over Failover set up in 0.7 s. by presenter
             - group:
               - button "Undo"
           - listitem:
             - group:
               - text: ▸
-              - time: 11:39:35
-              - text: Break demo-clustera The cluster is back after 5.5 s. Repair its database if that has not returned with it. by presenter
+              - time: 21:25:21
+              - text: Break demo-clustera The cluster is back after 5.6 s. Repair its database if that has not returned with it. by presenter
             - group:
               - button "Undo"
       - region "Events":
         - heading "Events" [level=2]
         - list "Events":
           - listitem:
-            - time: 11:39:51
+            - time: 21:25:38
             - code: demo-clustera
             - text: attendees see the shop again, via testdb-federated
           - listitem:
-            - time: 11:39:51
+            - time: 21:25:37
             - code
             - text: Set up the failover between demo-clustera and demo-clusterb (presenter)
           - listitem:
-            - time: 11:39:51
+            - time: 21:25:37
             - code: demo-clustera
             - text: shop routed via testdb-federated
           - listitem:
-            - time: 11:39:50
-            - code: demo-clusterb
-            - text: "testdb-federated: demo-clustera/demo-clustera-0 Silent, demo-clusterb-0 Serving"
-          - listitem:
-            - time: 11:39:50
+            - time: 21:25:37
             - code: demo-clustera
             - text: "testdb-federated: demo-clustera-0 Silent, demo-clusterb/demo-clusterb-0 Serving"
           - listitem:
-            - time: 11:39:50
+            - time: 21:25:37
+            - code: demo-clusterb
+            - text: "testdb-federated: demo-clustera/demo-clustera-0 Silent, demo-clusterb-0 Serving"
+          - listitem:
+            - time: 21:25:37
             - code
             - text: Setting up the failover between demo-clustera and demo-clusterb (presenter)
           - listitem:
-            - time: 11:39:44
+            - time: 21:25:30
             - code: demo-clustera
             - text: attendees get 504 via testdb
           - listitem:
-            - time: 11:39:43
+            - time: 21:25:29
             - code: demo-clustera
             - text: testdb Silent
           - listitem:
-            - time: 11:39:41
+            - time: 21:25:27
             - code: demo-clustera
             - text: Finished breaking demo-clustera (presenter)
           - listitem:
-            - time: 11:39:41
+            - time: 21:25:27
             - code: demo-clustera
             - text: Redis cluster Running
           - listitem:
-            - time: 11:39:41
+            - time: 21:25:27
             - code: demo-clustera
             - text: spec.clusterRecovery cleared
           - listitem:
-            - time: 11:39:41
+            - time: 21:25:26
             - code: demo-clustera
             - text: demo-clustera-2 2/2 Running
           - listitem:
-            - time: 11:39:40
+            - time: 21:25:26
             - code: demo-clustera
             - text: demo-clustera-2 1/2 Running
           - listitem:
-            - time: 11:39:40
+            - time: 21:25:26
             - code: demo-clustera
             - text: demo-clustera-2 0/2 Running
           - listitem:
-            - time: 11:39:40
+            - time: 21:25:26
             - code: demo-clustera
             - text: demo-clustera-2 0/2 ContainerCreating
           - listitem:
-            - time: 11:39:40
+            - time: 21:25:26
             - code: demo-clustera
             - text: demo-clustera-2 0/2 Pending
           - listitem:
-            - time: 11:39:40
+            - time: 21:25:26
             - code: demo-clustera
             - text: demo-clustera-1 2/2 Running
           - listitem:
-            - time: 11:39:40
+            - time: 21:25:26
             - code: demo-clustera
             - text: demo-clustera-1 1/2 Running
           - listitem:
-            - time: 11:39:40
+            - time: 21:25:25
             - code: demo-clustera
             - text: demo-clustera-1 0/2 Running
           - listitem:
-            - time: 11:39:40
+            - time: 21:25:25
             - code: demo-clustera
             - text: demo-clustera-1 0/2 ContainerCreating
           - listitem:
-            - time: 11:39:39
-            - code: demo-clustera
-            - text: demo-clustera-1 0/2 Pending
-          - listitem:
-            - time: 11:39:39
+            - time: 21:25:25
             - code: demo-clustera
             - text: endpoints 10.244.0.8:11069
           - listitem:
-            - time: 11:39:39
+            - time: 21:25:25
+            - code: demo-clustera
+            - text: demo-clustera-1 0/2 Pending
+          - listitem:
+            - time: 21:25:25
             - code: demo-clustera
             - text: Redis cluster Initializing
           - listitem:
-            - time: 11:39:39
+            - time: 21:25:25
             - code: demo-clustera
             - text: demo-clustera-0 2/2 Running
           - listitem:
-            - time: 11:39:39
+            - time: 21:25:25
             - code: demo-clustera
             - text: demo-clustera-0 1/2 Running
           - listitem:
-            - time: 11:39:39
+            - time: 21:25:25
             - code: demo-clustera
             - text: demo-clustera-0 0/2 Running
           - listitem:
-            - time: 11:39:39
+            - time: 21:25:25
             - code: demo-clustera
             - text: demo-clustera-0 0/2 ContainerCreating
           - listitem:
-            - time: 11:39:37
+            - time: 21:25:23
             - code: demo-clustera
             - text: attendees get 500 via testdb
           - listitem:
-            - time: 11:39:36
+            - time: 21:25:23
             - code: demo-clustera
             - text: demo-clustera-0 0/2 Pending
           - listitem:
-            - time: 11:39:36
+            - time: 21:25:22
             - code: demo-clustera
             - text: Redis cluster RecoveringFirstPod
           - listitem:
-            - time: 11:39:36
-            - code: demo-clustera
-            - text: demo-clustera-2 deleted
-          - listitem:
-            - time: 11:39:36
-            - code: demo-clustera
-            - text: demo-clustera-1 deleted
-          - listitem:
-            - time: 11:39:36
-            - code: demo-clustera
-            - text: demo-clustera-2 0/2 Terminating
-          - listitem:
-            - time: 11:39:36
+            - time: 21:25:22
             - code: demo-clustera
             - text: demo-clustera-0 deleted
           - listitem:
-            - time: 11:39:36
+            - time: 21:25:22
             - code: demo-clustera
-            - text: demo-clustera-0 0/2 Terminating
+            - text: demo-clustera-1 deleted
           - listitem:
-            - time: 11:39:36
+            - time: 21:25:22
+            - code: demo-clustera
+            - text: demo-clustera-2 deleted
+          - listitem:
+            - time: 21:25:22
             - code: demo-clustera
             - text: demo-clustera-1 0/2 Terminating
           - listitem:
-            - time: 11:39:36
+            - time: 21:25:22
+            - code: demo-clustera
+            - text: demo-clustera-0 0/2 Terminating
+          - listitem:
+            - time: 21:25:22
+            - code: demo-clustera
+            - text: demo-clustera-2 0/2 Terminating
+          - listitem:
+            - time: 21:25:21
             - code: demo-clustera
             - text: endpoints <none>
           - listitem:
-            - time: 11:39:36
-            - code: demo-clustera
-            - text: demo-clustera-0 2/2 Terminating
-          - listitem:
-            - time: 11:39:36
-            - code: demo-clustera
-            - text: demo-clustera-2 2/2 Terminating
-          - listitem:
-            - time: 11:39:36
+            - time: 21:25:21
             - code: demo-clustera
             - text: testdb Down
           - listitem:
-            - time: 11:39:36
+            - time: 21:25:21
+            - code: demo-clustera
+            - text: demo-clustera-2 2/2 Terminating
+          - listitem:
+            - time: 21:25:21
             - code: demo-clustera
             - text: demo-clustera-1 2/2 Terminating
           - listitem:
-            - time: 11:39:35
+            - time: 21:25:21
+            - code: demo-clustera
+            - text: demo-clustera-0 2/2 Terminating
+          - listitem:
+            - time: 21:25:21
             - code: demo-clustera
             - text: Redis cluster RecoveryReset
           - listitem:
-            - time: 11:39:35
+            - time: 21:25:21
             - code: demo-clustera
             - text: spec.clusterRecovery set to true
           - listitem:
-            - time: 11:39:35
+            - time: 21:25:21
             - code: demo-clustera
             - text: Breaking demo-clustera (presenter)
           - listitem:
-            - time: 11:39:31
+            - time: 21:25:16
             - code: demo-clusterb
             - text: endpoints 10.244.1.2:11069
           - listitem:
-            - time: 11:39:31
+            - time: 21:25:16
             - code: demo-clustera
             - text: endpoints 10.244.0.2:11069
           - listitem:
-            - time: 11:39:30
-            - code: demo-clustera
-            - text: endpoints 10.244.0.3:11069
-          - listitem:
-            - time: 11:39:30
+            - time: 21:25:16
             - code: demo-clusterb
             - text: API server reachable
           - listitem:
-            - time: 11:39:30
+            - time: 21:25:16
+            - code: demo-clusterb
+            - text: endpoints 10.244.0.3:11069
+          - listitem:
+            - time: 21:25:16
             - code: demo-clusterb
             - text: demo-clusterb-0 2/2 Running; demo-clusterb-1 2/2 Running; demo-clusterb-2 2/2 Running; demo-clusterb-services-rigger-dh5tlswn26-c2p48 1/1 Running; demoapp-4x8p8wm2h7-bpzz7 1/1 Running; redis-enterprise-operator-rp65mz28xg-p4ldp 2/2 Running
           - listitem:
-            - time: 11:39:30
+            - time: 21:25:16
             - code: demo-clusterb
+            - text: Redis cluster Running
+          - listitem:
+            - time: 21:25:15
+            - code: demo-clustera
             - text: endpoints 10.244.0.3:11069
           - listitem:
-            - time: 11:39:30
-            - code: demo-clustera
-            - text: Redis cluster Running
-          - listitem:
-            - time: 11:39:30
-            - code: demo-clusterb
-            - text: Redis cluster Running
-          - listitem:
-            - time: 11:39:30
+            - time: 21:25:15
             - code: demo-clustera
             - text: API server reachable
           - listitem:
-            - time: 11:39:30
+            - time: 21:25:15
             - code: demo-clustera
             - text: demo-clustera-0 2/2 Running; demo-clustera-1 2/2 Running; demo-clustera-2 2/2 Running; demo-clustera-services-rigger-dh5tlswn26-c2p48 1/1 Running; demoapp-4x8p8wm2h7-bpzz7 1/1 Running; redis-enterprise-operator-rp65mz28xg-p4ldp 2/2 Running
           - listitem:
-            - time: 11:39:30
-            - code: demo-clusterb
+            - time: 21:25:15
+            - code: demo-clustera
+            - text: Redis cluster Running
+          - listitem:
+            - time: 21:25:15
+            - code: demo-clustera
             - text: testdb Serving
           - listitem:
-            - time: 11:39:30
-            - code: demo-clustera
+            - time: 21:25:15
+            - code: demo-clusterb
             - text: testdb Serving
   - region "The shop's page":
     - combobox "The shop of":

@@ -37,7 +37,7 @@
     - tabpanel "Setup":
       - group:
         - button "Check the setup"
-        - status: 1 of 10 checks failed at 11:39:52.
+        - status: 1 of 10 checks failed at 21:25:38.
       - heading "demo-clustera" [level=2]
       - list:
         - listitem:

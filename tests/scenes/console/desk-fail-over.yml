@@ -57,7 +57,7 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 23s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 24s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
@@ -78,8 +78,8 @@
           - code: 10.244.1.2
           - text: Serving
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 8 s, then 504 for 7 s, then 200 for 2 s."
-        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 8 s, then silent for 9 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 8 s, then 504 for 8 s, then 200 for 2 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 8 s, then silent for 10 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -134,11 +134,11 @@
 #   Shop
 #   200
 #   500 · 8 s
-#   504 · 7 s
+#   504 · 8 s
 #   Database
 #   serving
 #   down · 8 s
-#   silent · 9 s
+#   silent · 10 s
 #   −1:00
 #   −0:45
 #   −0:30

@@ -61,7 +61,7 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 RecoveringFirstPod Valid 15s":
+            - row "demo-clustera 3 7.22.0-28 RecoveringFirstPod Valid 14s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
@@ -70,8 +70,8 @@
           - rowgroup:
             - row "demo-clustera-0 0/2 Pending 0 10s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 4 s, then 500 for 9 s."
-        - listitem: "Database in demo-clustera: serving for at least 4 s, then down for 9 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 3 s, then 500 for 10 s."
+        - listitem: "Database in demo-clustera: serving for at least 3 s, then down for 10 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -125,9 +125,9 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 9 s
+#   500 · 10 s
 #   Database
-#   down · 9 s
+#   down · 10 s
 #   −1:00
 #   −0:45
 #   −0:30

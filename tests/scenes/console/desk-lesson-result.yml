@@ -5,9 +5,9 @@
       - paragraph:
         - text: The outage
         - link "Replay":
-          - /url: /replay/20270105-113935-demo-clustera
+          - /url: /replay/20270105-212521-demo-clustera
         - link "Report":
-          - /url: /report/20270105-113935-demo-clustera
+          - /url: /report/20270105-212521-demo-clustera
       - list "Steps":
         - listitem:
           - button "✓ Back to the ending"
@@ -16,7 +16,7 @@
         - listitem:
           - button "✓ Lose one pod" [expanded]
           - heading "One lost pod cost 1 second." [level=2]
-          - paragraph: "Another pod took over, and the lost one returned without a person. Failed requests: 8 of 13 before, 0 of 3 now."
+          - paragraph: "Another pod took over, and the lost one returned without a person. Failed requests: 8 of 13 before, 0 of 1 now."
           - group:
             - 'button "Next: Break it again, prepared"'
             - button "Play it again"
@@ -36,11 +36,11 @@
         - listitem: 15 s shop downtime, all pods lost
         - listitem: 1 s shop downtime, one pod lost
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 8 s, then 504 for 7 s, then 200 for 11 s."
-        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 8 s, then silent for 16 s, then down for 0.1 s, then serving for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 8 s, then 504 for 7 s, then 200 for 12 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 8 s, then silent for 17 s, then down for 0.1 s, then serving for 1 s."
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 0.2 s, then 200 for 4 s."
-        - listitem: "Database in demo-clustera: serving for 9 s, then down for 0.2 s, then serving for 4 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 0.2 s, then 200 for 2 s."
+        - listitem: "Database in demo-clustera: serving for 12 s, then down for 0.2 s, then serving for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -67,7 +67,7 @@
 #   Database
 #   serving
 #   down · 8 s
-#   silent · 16 s
+#   silent · 17 s
 #   0:00
 #   0:15
 # drawn:
@@ -76,7 +76,6 @@
 #   200
 #   200
 #   Database
-#   serving
 #   serving
 #   0:00
 #   0:15

@@ -26,7 +26,7 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. Database: serving. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "Replication between demo-clustera and demo-clusterb: active."
       - group "demo-clustera":
@@ -51,19 +51,18 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 41s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 46s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 0/2 Pending 0 3s":
-            - row "demo-clustera-1 2/2 Running 0 32s":
-            - row "demo-clustera-2 2/2 Running 0 31s":
+            - row "demo-clustera-1 2/2 Running 0 36s":
+            - row "demo-clustera-2 2/2 Running 0 35s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 8 s, then 504 for 7 s, then 200 for 18 s, then 500 for 0.2 s, then 200 for 2 s."
-        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 8 s, then silent for 16 s, then down for 0.1 s, then serving for 9 s, then down for 0.2 s, then serving for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 8 s, then 504 for 7 s, then 200 for 22 s, then 500 for 0.2 s, then 200 for 2 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 8 s, then silent for 17 s, then down for 0.1 s, then serving for 12 s, then down for 0.2 s, then serving for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -87,7 +86,6 @@
 #   200 OK
 #   Service
 #   testdb
-#   1 endpoint
 #   Database
 #   serving
 #   2 of 3 pods ready
@@ -121,7 +119,7 @@
 #   Database
 #   serving
 #   down · 8 s
-#   silent · 16 s
+#   silent · 17 s
 #   serving
 #   −1:00
 #   −0:45

@@ -64,9 +64,9 @@
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 10s":
-            - row "demo-clustera-1 2/2 Running 0 7s":
-            - row "demo-clustera-2 2/2 Running 0 6s":
+            - row "demo-clustera-0 2/2 Running 0 9s":
+            - row "demo-clustera-1 2/2 Running 0 6s":
+            - row "demo-clustera-2 2/2 Running 0 5s":
       - list:
         - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 8 s, then 504 for 2 s."
         - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 8 s, then silent for 2 s."

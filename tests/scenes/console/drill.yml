@@ -9,7 +9,7 @@
         - listitem:
           - paragraph: Watch
           - heading "The pods are back. The database is not." [level=2]
-          - paragraph: The database in demo-clusterb waits for a repair. The shop times out with 504.
+          - paragraph: The database in demo-clustera waits for a repair. The shop times out with 504.
           - group:
             - button "Running a drill …" [disabled]
           - list:
@@ -36,8 +36,8 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "demo-clusterb: the shop returns 504 Timeout via testdb. Database: silent, needs repair. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clustera: the shop returns 504 Timeout via testdb. Database: silent, needs repair. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "Replication between demo-clustera and demo-clusterb: paused."
       - group "demo-clustera":
         - link "Open shop":
@@ -55,29 +55,29 @@
           - button "Fail over" [disabled]
           - button "Repair" [disabled]
           - button "Break" [disabled]
-      - paragraph: "$ kubectl get rec # the Redis Enterprise cluster in demo-clusterb"
+      - paragraph: "$ kubectl get rec # the Redis Enterprise cluster in demo-clustera"
       - region "The rec of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clusterb 3 7.22.0-28 Running Valid 18s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 18s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clusterb-0 2/2 Running 0 8s":
-            - row "demo-clusterb-1 2/2 Running 0 8s":
-            - row "demo-clusterb-2 2/2 Running 0 7s":
+            - row "demo-clustera-0 2/2 Running 0 9s":
+            - row "demo-clustera-1 2/2 Running 0 9s":
+            - row "demo-clustera-2 2/2 Running 0 8s":
       - list:
-        - listitem: "Shop in demo-clusterb: 200 for at least 8 s, then 500 for 5 s, then 504 for 3 s."
-        - listitem: "Database in demo-clusterb: serving for at least 8 s, then down for 5 s, then silent for 3 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 8 s, then 500 for 5 s, then 504 for 4 s."
+        - listitem: "Database in demo-clustera: serving for at least 7 s, then down for 5 s, then silent for 4 s."
   - region "The shop's page":
     - combobox "The shop of":
-      - option "demo-clustera"
-      - option "demo-clusterb" [selected]
+      - option "demo-clustera" [selected]
+      - option "demo-clusterb"
     - button "Refresh"
     - iframe
   - paragraph: No attendees yet
@@ -94,11 +94,12 @@
 #   A
 #   demo-clustera
 #   Shop
-#   200 OK
+#   504 Timeout
+#   for 4 s
 #   Service
 #   testdb
 #   Database
-#   serving
+#   silent, needs repair
 #   3 of 3 pods ready
 #   quorum
 #   Redis Enterprise cluster (rec)
@@ -106,12 +107,11 @@
 #   B
 #   demo-clusterb
 #   Shop
-#   504 Timeout
-#   for 3 s
+#   200 OK
 #   Service
 #   testdb
 #   Database
-#   silent, needs repair
+#   serving
 #   3 of 3 pods ready
 #   quorum
 #   Redis Enterprise cluster (rec)
@@ -122,7 +122,7 @@
 #   paused
 #   no response
 # drawn:
-#   demo-clusterb
+#   demo-clustera
 #   Shop
 #   200
 #   500

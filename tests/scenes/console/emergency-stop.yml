@@ -5,7 +5,7 @@
   - region "Emergency stop":
     - alert:
       - strong: Emergency stop
-      - text: By presenter at 11:39:14. Until the stop is lifted, you can only repair, reset, or end a fault.
+      - text: By presenter at 21:24:59. Until the stop is lifted, you can only repair, reset, or end a fault.
     - group:
       - text: Reason (shown to everyone)
       - textbox "Reason (shown to everyone)"
@@ -19,7 +19,7 @@
           - paragraph: Break
           - heading "The shop depends on its database." [level=2]
           - paragraph: Every page view reads and writes the Redis database in the shop's own cluster.
-          - paragraph: Stopped at 11:39:14 UTC by presenter. Until the stop is lifted, you can only repair, reset, or end a fault.
+          - paragraph: This step cannot start during the emergency stop.
           - group: Connect kubectl
         - listitem:
           - paragraph: Watch
@@ -36,13 +36,15 @@
         - listitem:
           - button "Cut the link"
     - button "Other failures…"
+    - group:
+      - button "Start over"
     - paragraph: The shop depends on its database.
   - region "Live state":
     - tabpanel "Overview":
       - list:
         - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "Replication between demo-clustera and demo-clusterb: lag 9 ms."
+        - listitem: "Replication between demo-clustera and demo-clusterb: lag 1 ms."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -65,19 +67,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 7s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 6s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 7s":
-            - row "demo-clustera-1 2/2 Running 0 7s":
-            - row "demo-clustera-2 2/2 Running 0 7s":
+            - row "demo-clustera-0 2/2 Running 0 6s":
+            - row "demo-clustera-1 2/2 Running 0 6s":
+            - row "demo-clustera-2 2/2 Running 0 6s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 6 s."
-        - listitem: "Database in demo-clustera: serving for at least 6 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 5 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -124,7 +126,7 @@
 #   Active-
 #   Active
 #   replication
-#   lag 9 ms
+#   lag 1 ms
 # drawn:
 #   demo-clustera
 #   Shop

@@ -5,14 +5,14 @@
       - paragraph:
         - text: The outage
         - link "Replay":
-          - /url: /replay/20270105-114246-demo-clustera
+          - /url: /replay/20270105-212833-demo-clustera
         - link "Report":
-          - /url: /report/20270105-114246-demo-clustera
+          - /url: /report/20270105-212833-demo-clustera
       - list "Steps":
         - listitem:
           - button "✓ The ending" [expanded]
           - heading "The outage is over." [level=2]
-          - paragraph: A short timeout and a circuit breaker gave an error in 0.2 ms. The library's defaults gave no reply for 3.6 s.
+          - paragraph: A short timeout and a circuit breaker gave an error in 0.1 ms. The library's defaults gave no reply for 3.4 s.
           - group:
             - 'button "Next: Lose one pod"'
           - group: Connect kubectl
@@ -57,10 +57,10 @@
           - listitem: Every call needs error handling.
           - listitem: The replica has to exist before the outage.
         - list:
-          - listitem: 4 s shop downtime
+          - listitem: 3 s shop downtime
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 3 s, then 200 for 2 s."
-        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 4 s, then serving for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 2 s, then 200 for 2 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 3 s, then serving for 1 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -112,11 +112,11 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 3 s
+#   500 · 2 s
 #   200
 #   Database
 #   serving
-#   down · 4 s
+#   down · 3 s
 #   serving
 #   −0:05
 #   0:00

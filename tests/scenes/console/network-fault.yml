@@ -57,26 +57,26 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 54s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 57s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 16s":
-            - row "demo-clustera-1 2/2 Running 0 45s":
-            - row "demo-clustera-2 2/2 Running 0 44s":
+            - row "demo-clustera-0 2/2 Running 0 13s":
+            - row "demo-clustera-1 2/2 Running 0 47s":
+            - row "demo-clustera-2 2/2 Running 0 46s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 8 s, then 504 for 7 s, then 200 for 18 s, then 500 for 0.2 s, then 200 for 13 s, then 504 for 2 s."
-        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 8 s, then silent for 16 s, then down for 0.1 s, then serving for 9 s, then down for 0.2 s, then serving for 13 s, then silent for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 8 s, then 504 for 7 s, then 200 for 22 s, then 500 for 0.2 s, then 200 for 11 s, then 504 for 2 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 8 s, then silent for 17 s, then down for 0.1 s, then serving for 12 s, then down for 0.2 s, then serving for 11 s, then silent for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
       - option "demo-clusterb"
     - button "Refresh"
     - iframe
-  - paragraph: 1 attendee sees 504
+  - paragraph: 1 has not refreshed
   - group:
     - text: Auto-refresh phones
     - combobox "Auto-refresh phones":
@@ -130,7 +130,7 @@
 #   Database
 #   serving
 #   down · 8 s
-#   silent · 16 s
+#   silent · 17 s
 #   serving
 #   serving
 #   −1:00

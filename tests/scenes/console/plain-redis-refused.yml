@@ -49,8 +49,8 @@
           - text: Shop
         - group
       - list:
-        - listitem: "Shop in my-redis: 200 for at least 6 s, then 504 for 3 s, then 500 for 2 s."
-        - listitem: "Database in my-redis: serving for at least 6 s, then silent for 3 s, then down for 2 s."
+        - listitem: "Shop in my-redis: 200 for at least 6 s, then 504 for 4 s, then 500 for 2 s."
+        - listitem: "Database in my-redis: serving for at least 6 s, then silent for 4 s, then down for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "my-redis" [selected]
@@ -83,6 +83,7 @@
 #   504
 #   Database
 #   serving
+#   silent
 #   −1:00
 #   −0:45
 #   −0:30

@@ -26,7 +26,7 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 3 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveringFirstPod."
+        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 2 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveringFirstPod."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "Replication between demo-clustera and demo-clusterb: paused."
       - group "demo-clustera":
@@ -51,24 +51,24 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 RecoveringFirstPod Valid 26s":
+            - row "demo-clustera 3 7.22.0-28 RecoveringFirstPod Valid 20s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 0/2 Pending 0 3s":
+            - row "demo-clustera-0 0/2 Pending 0 2s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 22 s, then 500 for 3 s."
-        - listitem: "Database in demo-clustera: serving for at least 22 s, then down for 3 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 17 s, then 500 for 2 s."
+        - listitem: "Database in demo-clustera: serving for at least 17 s, then down for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
       - option "demo-clusterb"
     - button "Refresh"
     - iframe
-  - paragraph: 1 attendee sees 500
+  - paragraph: 1 has not refreshed
   - group:
     - text: Auto-refresh phones
     - combobox "Auto-refresh phones":
@@ -83,12 +83,12 @@
 #   demo-clustera
 #   Shop
 #   500 Error
-#   for 3 s
+#   for 2 s
 #   Service
 #   testdb
 #   no endpoint
 #   Database
-#   down for 3 s
+#   down for 2 s
 #   0 of 3 pods
 #   no quorum
 #   Redis cluster
@@ -115,7 +115,6 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500
 #   Database
 #   serving
 #   −1:00

@@ -39,7 +39,7 @@
       - text: on the projector. For phones to join, restart with --room.
     - paragraph: "These clusters are real: the talk deletes the database's pods in demo-clustera."
     - list:
-      - listitem: "Warning: every database on the Redis Enterprise cluster stops, including those of other namespaces and those made in its UI. Databases without persistence come back empty."
+      - listitem: "Warning: every database on the Redis Enterprise cluster stops, including those of other namespaces and those made in its UI. Whatever they have not persisted may be lost."
     - list:
       - listitem: demo-clustera and demo-clusterb reach the same database, so they go down together. Set Clusters:1:Testdb to that of the other cluster.
     - group:
@@ -52,7 +52,7 @@
     - tabpanel "Setup":
       - group:
         - button "Check the setup"
-        - status: 1 of 17 checks failed at 11:40:33.
+        - status: 1 of 19 checks failed at 21:26:20.
       - heading "demo-clustera" [level=2]
       - list:
         - listitem:
@@ -60,9 +60,12 @@
           - paragraph
         - listitem:
           - text: "warning: DemoApp acts on namespace redis of demo-clustera, but its context has namespace default."
-          - paragraph: To change it, set --namespace or Clusters:0:Namespace.
+          - paragraph: Add -n redis to your own kubectl commands.
         - listitem:
           - text: "passed: The rec demo-clustera in namespace redis is in state Running and has volumes, and its licence is valid."
+          - paragraph
+        - listitem:
+          - text: "passed: The rec is labelled as disposable, so DemoApp asks nothing about its data."
           - paragraph
         - listitem:
           - text: "passed: DemoApp is allowed to break the cluster."
@@ -83,6 +86,9 @@
           - paragraph
         - listitem:
           - text: "passed: The rec demo-clusterb in namespace redis is in state Running and has volumes, and its licence is valid."
+          - paragraph
+        - listitem:
+          - text: "passed: The rec is labelled as disposable, so DemoApp asks nothing about its data."
           - paragraph
         - listitem:
           - text: "passed: DemoApp is allowed to break the cluster."

@@ -25,6 +25,8 @@
           - button "Scale demo-clustera" [disabled]
         - paragraph: A cluster of 3 nodes survives the loss of one, and a cluster of 5 the loss of two.
     - button "Back to the guide"
+    - group:
+      - button "Start over"
     - paragraph: The shop depends on its database.
   - region "Live state":
     - tabpanel "Overview":
@@ -54,19 +56,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 7s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 6s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 7s":
-            - row "demo-clustera-1 2/2 Running 0 7s":
-            - row "demo-clustera-2 2/2 Running 0 7s":
+            - row "demo-clustera-0 2/2 Running 0 6s":
+            - row "demo-clustera-1 2/2 Running 0 6s":
+            - row "demo-clustera-2 2/2 Running 0 6s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 6 s."
-        - listitem: "Database in demo-clustera: serving for at least 6 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 5 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]

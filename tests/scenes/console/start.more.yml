@@ -32,6 +32,8 @@
     - button "Back to the guide"
     - button "Other failures…"
     - button "Rehearsal…"
+    - group:
+      - button "Start over"
     - paragraph: The shop depends on its database.
   - region "Live state":
     - tabpanel "Overview":

@@ -52,14 +52,14 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 57s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 51s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 18s":
+            - row "demo-clustera-0 2/2 Running 0 17s":
             - row "demo-clustera-1 2/2 Running 0 15s":
             - row "demo-clustera-2 2/2 Running 0 14s":
       - heading "testdb-federated endpoints" [level=3]
@@ -73,8 +73,8 @@
           - code: 10.244.1.2
           - text: Serving
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 6 s, then 504 for 5 s, then 200 for 6 s."
-        - listitem: "Database in demo-clustera: serving for 9 s, then down for 7 s, then silent for 10 s."
+        - listitem: "Shop in demo-clustera: 500 for 4 s, then 200 for 11 s, then 500 for 7 s, then 504 for 5 s, then 200 for 5 s."
+        - listitem: "Database in demo-clustera: serving for 11 s, then down for 7 s, then silent for 10 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -128,7 +128,7 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 6 s
+#   500 · 7 s
 #   504
 #   200
 #   Database

@@ -3,7 +3,7 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Lose one pod" [level=2]
-      - timer "Length of the talk": 0:33
+      - timer "Length of the talk": 0:36
       - paragraph:
         - text: This time I delete only one pod.
         - strong: The others are still a majority
@@ -52,19 +52,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 73s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 70s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Terminating 0 34s":
-            - row "demo-clustera-1 2/2 Running 0 31s":
-            - row "demo-clustera-2 2/2 Running 0 30s":
+            - row "demo-clustera-0 2/2 Terminating 0 36s":
+            - row "demo-clustera-1 2/2 Running 0 34s":
+            - row "demo-clustera-2 2/2 Running 0 33s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 6 s, then 504 for 5 s, then 200 for 20 s, then 500 for 0.4 s, then 200 for 1 s."
-        - listitem: "Database in demo-clustera: serving for 9 s, then down for 7 s, then silent for 11 s, then down for 0.1 s, then serving for 13 s, then down for 0.4 s, then serving for 1 s."
+        - listitem: "Shop in demo-clustera: 500 for 4 s, then 200 for 11 s, then 500 for 7 s, then 504 for 5 s, then 200 for 22 s, then 500 for 0.2 s, then 200 for 1 s."
+        - listitem: "Database in demo-clustera: serving for 11 s, then down for 7 s, then silent for 12 s, then down for 0.2 s, then serving for 15 s, then down for 0.2 s, then serving for 1 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -121,6 +121,7 @@
 #   500
 #   200
 #   Database
+#   serving
 #   silent
 #   serving
 #   −2:00

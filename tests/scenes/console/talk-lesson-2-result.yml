@@ -3,14 +3,14 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Break it again, prepared" [level=2]
-      - timer "Length of the talk": 0:54
+      - timer "Length of the talk": 0:57
       - paragraph:
         - strong: Prepared, losing all pods cost no downtime.
       - paragraph:
         - text: The database was down again, but the shop was not.
         - strong: A failover is cheap if you prepare it.
       - heading "Prepared, losing all pods cost no downtime." [level=2]
-      - paragraph: "The failover was in place, so another cluster served the shop. Failed requests: 7 of 14 before, 0 of 4 now."
+      - paragraph: "The failover was in place, so another cluster served the shop. Failed requests: 7 of 16 before, 0 of 5 now."
       - group:
         - 'button "Next: Cut the link"'
         - button "Play it again"
@@ -25,14 +25,14 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: 11 s shop downtime, unprepared
+        - listitem: 12 s shop downtime, unprepared
         - listitem: 0 s shop downtime, prepared
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 6 s, then 504 for 5 s, then 200 for 15 s."
-        - listitem: "Database in demo-clustera: serving for 10 s, then down for 7 s, then silent for 11 s, then down for 0.1 s, then serving for 8 s."
+        - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 7 s, then 504 for 5 s, then 200 for 18 s."
+        - listitem: "Database in demo-clustera: serving for 11 s, then down for 7 s, then silent for 12 s, then down for 0.2 s, then serving for 11 s."
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 15 s."
-        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 7 s, then serving for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for 20 s."
+        - listitem: "Database in demo-clustera: serving for 9 s, then down for 6 s, then serving for 4 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -53,22 +53,25 @@
 #   Unprepared: demo-clustera
 #   Shop
 #   200
-#   500 · 6 s
+#   500 · 7 s
 #   504 · 5 s
 #   200
 #   Database
 #   serving
 #   down · 7 s
-#   silent · 11 s
+#   silent · 12 s
 #   serving
 #   0:00
 #   0:15
+#   0:30
 # drawn:
 #   Prepared: demo-clustera
 #   Shop
 #   200
 #   Database
 #   serving
-#   down · 7 s
+#   down · 6 s
+#   serving
 #   0:00
 #   0:15
+#   0:30

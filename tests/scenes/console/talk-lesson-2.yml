@@ -3,7 +3,7 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Break it again, prepared" [level=2]
-      - timer "Length of the talk": 0:43
+      - timer "Length of the talk": 0:46
       - paragraph:
         - text: Now I set up the failover first, and then I delete all pods again.
         - strong: Keep refreshing.
@@ -51,19 +51,17 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 RecoveryReset Valid 83s":
+            - row "demo-clustera 3 7.22.0-28 RecoveryReset Valid 80s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Terminating 0 12s":
-            - row "demo-clustera-1 2/2 Terminating 0 41s":
-            - row "demo-clustera-2 2/2 Terminating 0 40s":
+            - row "demo-clustera-2 2/2 Terminating 0 43s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 6 s, then 504 for 5 s, then 200 for 20 s, then 500 for 0.4 s, then 200 for 11 s."
-        - listitem: "Database in demo-clustera: serving for 9 s, then down for 7 s, then silent for 11 s, then down for 0.1 s, then serving for 13 s, then down for 0.4 s, then serving for 10 s, then down for 2 s."
+        - listitem: "Shop in demo-clustera: 500 for 4 s, then 200 for 11 s, then 500 for 7 s, then 504 for 5 s, then 200 for 22 s, then 500 for 1.0 s, then 200 for 11 s."
+        - listitem: "Database in demo-clustera: serving for 11 s, then down for 7 s, then silent for 12 s, then down for 0.2 s, then serving for 15 s, then down for 0.2 s, then serving for 10 s, then down for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -121,6 +119,7 @@
 #   200
 #   200
 #   Database
+#   serving
 #   silent
 #   serving
 #   −2:00

@@ -87,12 +87,12 @@
           - listitem: Every call needs a timeout.
           - listitem: The replica has to exist before the outage.
         - list:
-          - listitem: 11 s shop downtime
-          - listitem: 7 of 14 requests failed
+          - listitem: 12 s shop downtime
+          - listitem: 7 of 16 requests failed
           - listitem: 0 writes lost
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 6 s, then 504 for 5 s, then 200 for 15 s."
-        - listitem: "Database in demo-clustera: serving for 10 s, then down for 7 s, then silent for 11 s, then down for 0.1 s, then serving for 8 s."
+        - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 7 s, then 504 for 5 s, then 200 for 18 s."
+        - listitem: "Database in demo-clustera: serving for 11 s, then down for 7 s, then silent for 12 s, then down for 0.2 s, then serving for 11 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -144,13 +144,13 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 6 s
+#   500 · 7 s
 #   504 · 5 s
 #   200
 #   Database
 #   serving
 #   down · 7 s
-#   silent · 11 s
+#   silent · 12 s
 #   serving
 #   −0:05
 #   0:00
@@ -159,6 +159,7 @@
 #   0:15
 #   0:20
 #   0:25
+#   0:30
 #   Break
 #   Fail over
 #   Repair

@@ -9,9 +9,9 @@
     - group "The guide's text":
       - list "Steps":
         - listitem:
-          - button "✓ Connect"
+          - button "Connect" [expanded]
         - listitem:
-          - button "Put something at stake" [expanded]
+          - button "Put something at stake"
         - listitem:
           - button "Break"
         - listitem:
@@ -26,24 +26,26 @@
           - button "First drill"
         - listitem:
           - button "Second drill"
-      - heading "Write a key, and fill a cart." [level=2]
-      - paragraph: What you write in one cluster appears in the other. kubectl talks to demo-clustera unless you add --context demo-clusterb.
-      - group "The commands":
-        - code: kubectl exec demo-clustera-0 -- redis-cli -h testdb -p 11069 SET hello world
-        - code: kubectl --context demo-clusterb exec demo-clusterb-0 -- redis-cli -h testdb -p 11069 GET hello
-      - button "Copy the commands"
-      - paragraph: "Afterwards: The shop answers 200. Put a mug into your cart there."
+      - heading "Look at your cluster." [level=2]
+      - paragraph: A rec is a Redis Enterprise cluster, and its three numbered pods run the database testdb.
+      - paragraph: "In your terminal:"
+      - code: export KUBECONFIG=…
+      - button "Copy the command": Copy
       - status
-    - button "Connect kubectl"
+      - group "The commands":
+        - code: kubectl get rec,pods
+      - button "Copy the commands"
+      - status
+    - button "Connect kubectl" [expanded]
     - group:
       - button "Start over"
-    - paragraph: Write a key, and fill a cart.
+    - paragraph: Look at your cluster.
   - region "Live state":
     - tabpanel "Overview":
       - list:
         - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "Replication between demo-clustera and demo-clusterb: lag 3 ms."
+        - listitem: "Replication between demo-clustera and demo-clusterb: lag 5 ms."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -84,4 +86,4 @@
 #   Active-
 #   Active
 #   replication
-#   lag 3 ms
+#   lag 5 ms

@@ -8,17 +8,19 @@
     - group "The guide's text":
       - list "Steps":
         - listitem:
-          - button "✓ Connect"
-        - listitem:
-          - button "Put something at stake" [expanded]
-          - heading "Write a key, and fill a cart." [level=2]
-          - paragraph: What you write in one cluster appears in the other. kubectl talks to demo-clustera unless you add --context demo-clusterb.
-          - group "The commands":
-            - code: kubectl exec demo-clustera-0 -- redis-cli -h testdb -p 11069 SET hello world
-            - code: kubectl --context demo-clusterb exec demo-clusterb-0 -- redis-cli -h testdb -p 11069 GET hello
-          - button "Copy the commands"
-          - paragraph: "Afterwards: The shop answers 200. Put a mug into your cart there."
+          - button "Connect" [expanded]
+          - heading "Look at your cluster." [level=2]
+          - paragraph: A rec is a Redis Enterprise cluster, and its three numbered pods run the database testdb.
+          - paragraph: "In your terminal:"
+          - code: export KUBECONFIG=…
+          - button "Copy the command": Copy
           - status
+          - group "The commands":
+            - code: kubectl get rec,pods
+          - button "Copy the commands"
+          - status
+        - listitem:
+          - button "Put something at stake"
         - listitem:
           - button "Break"
         - listitem:
@@ -33,16 +35,16 @@
           - button "First drill"
         - listitem:
           - button "Second drill"
-    - button "Connect kubectl"
+    - button "Connect kubectl" [expanded]
     - group:
       - button "Start over"
-    - paragraph: Write a key, and fill a cart.
+    - paragraph: Look at your cluster.
   - region "Live state":
     - tabpanel "Overview":
       - list:
         - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "Replication between demo-clustera and demo-clusterb: lag 3 ms."
+        - listitem: "Replication between demo-clustera and demo-clusterb: lag 5 ms."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -59,19 +61,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 29s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 7s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 29s":
-            - row "demo-clustera-1 2/2 Running 0 29s":
-            - row "demo-clustera-2 2/2 Running 0 29s":
+            - row "demo-clustera-0 2/2 Running 0 7s":
+            - row "demo-clustera-1 2/2 Running 0 7s":
+            - row "demo-clustera-2 2/2 Running 0 7s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 25 s."
-        - listitem: "Database in demo-clustera: serving for at least 25 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 6 s."
+        - listitem: "Database in demo-clustera: serving for at least 6 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -108,7 +110,7 @@
 #   Active-
 #   Active
 #   replication
-#   lag 3 ms
+#   lag 5 ms
 # drawn:
 #   demo-clustera
 #   Shop

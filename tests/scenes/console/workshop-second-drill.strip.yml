@@ -31,13 +31,14 @@
       - link "Open the drills":
         - /url: /drill
       - status
+      - status: ✓ Reset in 1.2 s. Took back the drill's incident, and the changes during the drill.
     - list "Your results":
       - listitem:
-        - 'link "Your outage: 0:06 of downtime"':
-          - /url: /report/20270105-204601-demo-clustera
+        - 'link "Your outage: 0:14 of downtime"':
+          - /url: /report/20270105-212429-demo-clustera
       - listitem:
         - 'link "A busy day: given up after 0:00"':
-          - /url: /drill?debrief=44e86cf6e2fb
+          - /url: /drill?debrief=af536a7e300d
     - button "Connect kubectl"
     - group:
       - button "Start over"
@@ -47,7 +48,7 @@
       - list:
         - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "Replication between demo-clustera and demo-clusterb: active."
+        - listitem: "Replication between demo-clustera and demo-clusterb: lag 1 ms."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -58,9 +59,6 @@
           - /url: /sites/demo-clusterb
           - text: Shop
         - group
-      - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 4 s, then 500 for 5 s, then 504 for 1 s, then 200 for 8 s."
-        - listitem: "Database in demo-clustera: serving for at least 4 s, then down for 5 s, then silent for 0.6 s, then serving for 8 s."
 # drawn:
 #   A
 #   demo-clustera
@@ -73,7 +71,7 @@
 #   serving
 #   3 of 3 pods ready
 #   quorum
-#   Redis Enterprise cluster (rec)
+#   Redis cluster (rec)
 #   Running
 #   B
 #   demo-clusterb
@@ -86,25 +84,9 @@
 #   serving
 #   3 of 3 pods ready
 #   quorum
-#   Redis Enterprise cluster (rec)
+#   Redis cluster (rec)
 #   Running
 #   Active-
 #   Active
 #   replication
-#   active
-# drawn:
-#   demo-clustera
-#   Shop
-#   200
-#   500
-#   200
-#   Database
-#   down
-#   serving
-#   −1:00
-#   −0:45
-#   −0:30
-#   −0:15
-#   now
-#   Break
-#   Reset
+#   lag 1 ms

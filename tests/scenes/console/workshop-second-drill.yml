@@ -30,13 +30,14 @@
           - link "Open the drills":
             - /url: /drill
           - status
+          - status: ✓ Reset in 1.2 s. Took back the drill's incident, and the changes during the drill.
     - list "Your results":
       - listitem:
-        - 'link "Your outage: 0:06 of downtime"':
-          - /url: /report/20270105-204601-demo-clustera
+        - 'link "Your outage: 0:14 of downtime"':
+          - /url: /report/20270105-212429-demo-clustera
       - listitem:
         - 'link "A busy day: given up after 0:00"':
-          - /url: /drill?debrief=44e86cf6e2fb
+          - /url: /drill?debrief=af536a7e300d
     - button "Connect kubectl"
     - group:
       - button "Start over"
@@ -46,7 +47,7 @@
       - list:
         - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "Replication between demo-clustera and demo-clusterb: active."
+        - listitem: "Replication between demo-clustera and demo-clusterb: lag 1 ms."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -63,19 +64,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 19s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 34s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 14s":
-            - row "demo-clustera-1 2/2 Running 0 13s":
-            - row "demo-clustera-2 2/2 Running 0 13s":
+            - row "demo-clustera-0 2/2 Running 0 25s":
+            - row "demo-clustera-1 2/2 Running 0 24s":
+            - row "demo-clustera-2 2/2 Running 0 23s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 4 s, then 500 for 5 s, then 504 for 1 s, then 200 for 8 s."
-        - listitem: "Database in demo-clustera: serving for at least 4 s, then down for 5 s, then silent for 0.6 s, then serving for 8 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 9 s, then 500 for 5 s, then 504 for 9 s, then 200 for 10 s."
+        - listitem: "Database in demo-clustera: serving for at least 8 s, then down for 5 s, then silent for 9 s, then serving for 10 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -112,15 +113,18 @@
 #   Active-
 #   Active
 #   replication
-#   active
+#   lag 1 ms
 # drawn:
 #   demo-clustera
 #   Shop
 #   200
 #   500
+#   504 · 9 s
 #   200
 #   Database
+#   serving
 #   down
+#   silent · 9 s
 #   serving
 #   −1:00
 #   −0:45

@@ -13,29 +13,29 @@
   - paragraph: "Incident 1: The morning after."
   - heading "Outcome" [level=3]
   - paragraph: No damage was seen.
-  - paragraph: All 36 acknowledged test writes were kept.
+  - paragraph: All 39 acknowledged test writes were kept.
   - heading "Cause" [level=3]
-  - paragraph: Someone ran a cluster recovery in demo-clusterb, which rebuilds the nodes but not the databases. testdb accepted connections and waited for rladmin.
+  - paragraph: Someone ran a cluster recovery in demo-clustera, which rebuilds the nodes but not the databases. testdb accepted connections and waited for rladmin.
   - heading "In production" [level=3]
   - paragraph: Ready pods do not prove that a database serves. Alert on a real write, and end the runbook with the database.
   - heading "What happened" [level=3]
   - list:
-    - listitem: "0:00 demo-clusterb: the database does not answer"
-    - listitem: "0:00 demo-clusterb: the shop fails"
+    - listitem: "0:00 demo-clustera: the database does not answer"
+    - listitem: "0:00 demo-clustera: the shop fails"
     - listitem: 0:00 took hint 1
     - listitem: 0:00 took hint 2
     - listitem: 0:00 took hint 3
-    - listitem: "0:04 demo-clusterb: ran rladmin recover all in pod/demo-clusterb-0"
-    - listitem: "0:04 demo-clusterb: the database answers"
-    - listitem: "0:04 demo-clusterb: the shop works"
+    - listitem: "0:04 demo-clustera: ran rladmin recover all in pod/demo-clustera-0"
+    - listitem: "0:04 demo-clustera: the database answers"
+    - listitem: "0:04 demo-clustera: the shop works"
   - heading "Shortest fix" [level=3]
-  - code: kubectl --context demo-clusterb -n redis exec demo-clusterb-0 -- rladmin recover all
+  - code: kubectl --context demo-clustera -n redis exec demo-clustera-0 -- rladmin recover all
   - button "Copy the command": Copy
   - status
   - heading "Findings" [level=3]
   - list:
-    - listitem: "Owls: right. demo-clusterb, Nobody ran rladmin."
-    - listitem: "Foxes: wrong. demo-clustera, The link is down."
+    - listitem: "Owls: right. demo-clustera, Nobody ran rladmin."
+    - listitem: "Foxes: wrong. demo-clusterb, The link is down."
   - heading "Next drill" [level=2]
   - text: Incident
   - combobox "Incident":

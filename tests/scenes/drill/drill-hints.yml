@@ -9,25 +9,14 @@
       - /url: /admin
   - timer "Time": 0:00
 - main:
-  - heading "The shop in demo-clusterb times out with 504." [level=2]
+  - heading "The shop in demo-clustera times out with 504." [level=2]
   - paragraph: Find the fault with kubectl, and fix it.
   - list:
-    - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-    - listitem: "demo-clusterb: the shop returns 504 Timeout via testdb. Database: silent. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "demo-clustera: the shop returns 504 Timeout via testdb. Database: silent. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "Replication between demo-clustera and demo-clusterb: paused."
   - heading "Solved once every check passes" [level=3]
   - code: demo-clustera
-  - list:
-    - listitem:
-      - img "Met:": ✓
-      - text: the shop has a pod
-    - listitem:
-      - img "Met:": ✓
-      - text: the shop writes
-    - listitem:
-      - img "Met:": ✓
-      - text: no second database to check
-  - code: demo-clusterb
   - list:
     - listitem:
       - img "Met:": ✓
@@ -38,6 +27,17 @@
     - listitem:
       - img "Not checked:": –
       - text: no write to replicate
+  - code: demo-clusterb
+  - list:
+    - listitem:
+      - img "Met:": ✓
+      - text: the shop has a pod
+    - listitem:
+      - img "Met:": ✓
+      - text: the shop writes
+    - listitem:
+      - img "Met:": ✓
+      - text: no second database to check
   - region "Hints":
     - paragraph: "In your terminal:"
     - code: export KUBECONFIG=…
@@ -48,15 +48,15 @@
         - paragraph: The pods are ready. Does that mean that the database is?
       - listitem:
         - paragraph: Compare the state of the cluster with that of its database.
-        - code: kubectl --context demo-clusterb -n redis get rec,redb
+        - code: kubectl --context demo-clustera -n redis get rec,redb
         - button "Copy the command": Copy
         - status
-        - code: kubectl --context demo-clusterb -n redis exec demo-clusterb-0 -- rladmin status
+        - code: kubectl --context demo-clustera -n redis exec demo-clustera-0 -- rladmin status
         - button "Copy the command": Copy
         - status
       - listitem:
         - paragraph: The database is waiting to be recovered.
-        - code: kubectl --context demo-clusterb -n redis exec demo-clusterb-0 -- rladmin recover all
+        - code: kubectl --context demo-clustera -n redis exec demo-clustera-0 -- rladmin recover all
         - button "Copy the command": Copy
         - status
     - button "Give up"
@@ -65,11 +65,12 @@
 #   A
 #   demo-clustera
 #   Shop
-#   200 OK
+#   504 Timeout
+#   for 2 s
 #   Service
 #   testdb
 #   Database
-#   serving
+#   silent
 #   3 of 3 pods
 #   quorum
 #   Redis cluster (rec)
@@ -77,12 +78,11 @@
 #   B
 #   demo-clusterb
 #   Shop
-#   504 Timeout
-#   for 2 s
+#   200 OK
 #   Service
 #   testdb
 #   Database
-#   silent
+#   serving
 #   3 of 3 pods
 #   quorum
 #   Redis cluster (rec)

@@ -42,4 +42,4 @@
   - list:
     - listitem:
       - 'link "A busy day: given up after 0:00"':
-        - /url: /drill?debrief=44e86cf6e2fb
+        - /url: /drill?debrief=af536a7e300d

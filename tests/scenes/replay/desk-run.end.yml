@@ -4,7 +4,7 @@
   - heading "Three things to take home" [level=1]
   - paragraph
   - paragraph: REPLAY Takeaways
-  - status: 0:23 of 0:23
+  - status: 0:26 of 0:26
 - main:
   - list:
     - listitem: Ready pods are not a working database.
@@ -17,7 +17,7 @@
 - region "Playback":
   - button "Play again"
   - text: Seconds from the break
-  - slider "Seconds from the break": "24.034"
+  - slider "Seconds from the break": "26.267"
   - text: Speed
   - combobox "Speed":
     - option "1×"
@@ -30,7 +30,7 @@
   - paragraph: LAB · … UTC · break in demo-clustera, by presenter
   - navigation "Pages":
     - link "Report":
-      - /url: /report/20270105-113935-demo-clustera
+      - /url: /report/20270105-212521-demo-clustera
   - region "Charts for demo-clustera":
     - heading "demo-clustera" [level=3]:
       - code: demo-clustera
@@ -41,210 +41,210 @@
   - heading "What has happened so far" [level=3]
   - list "What has happened so far":
     - listitem:
-      - time: 11:39:59
+      - time: 21:25:47
       - code: demo-clustera
       - text: Repaired demo-clustera, by presenter
     - listitem:
-      - time: 11:39:59
+      - time: 21:25:47
       - code: demo-clusterb
       - text: "testdb-federated: demo-clustera/demo-clustera-0 Serving, demo-clusterb-0 Serving"
     - listitem:
-      - time: 11:39:59
+      - time: 21:25:47
       - code: demo-clustera
       - text: "testdb-federated: demo-clustera-0 Serving, demo-clusterb/demo-clusterb-0 Serving"
     - listitem:
-      - time: 11:39:59
+      - time: 21:25:47
       - code: demo-clustera
       - text: testdb Serving
     - listitem:
-      - time: 11:39:59
+      - time: 21:25:47
       - code: demo-clusterb
       - text: "testdb-federated: demo-clustera/demo-clustera-0 Down, demo-clusterb-0 Serving"
     - listitem:
-      - time: 11:39:59
+      - time: 21:25:47
       - code: demo-clustera
       - text: "testdb-federated: demo-clustera-0 Down, demo-clusterb/demo-clusterb-0 Serving"
     - listitem:
-      - time: 11:39:59
+      - time: 21:25:47
       - code: demo-clustera
       - text: testdb Down
     - listitem:
-      - time: 11:39:59
+      - time: 21:25:46
       - code: demo-clustera
       - text: Repairing demo-clustera, by presenter
     - listitem:
-      - time: 11:39:51
+      - time: 21:25:38
       - code: demo-clustera
       - text: attendees see the shop again, via testdb-federated
     - listitem:
-      - time: 11:39:51
+      - time: 21:25:37
       - code
       - text: Set up the failover between demo-clustera and demo-clusterb, by presenter
     - listitem:
-      - time: 11:39:51
+      - time: 21:25:37
       - code: demo-clustera
       - text: shop routed via testdb-federated
     - listitem:
-      - time: 11:39:50
-      - code: demo-clusterb
-      - text: "testdb-federated: demo-clustera/demo-clustera-0 Silent, demo-clusterb-0 Serving"
-    - listitem:
-      - time: 11:39:50
+      - time: 21:25:37
       - code: demo-clustera
       - text: "testdb-federated: demo-clustera-0 Silent, demo-clusterb/demo-clusterb-0 Serving"
     - listitem:
-      - time: 11:39:50
+      - time: 21:25:37
+      - code: demo-clusterb
+      - text: "testdb-federated: demo-clustera/demo-clustera-0 Silent, demo-clusterb-0 Serving"
+    - listitem:
+      - time: 21:25:37
       - code
       - text: Setting up the failover between demo-clustera and demo-clusterb, by presenter
     - listitem:
-      - time: 11:39:44
+      - time: 21:25:30
       - code: demo-clustera
       - text: attendees get 504 via testdb
     - listitem:
-      - time: 11:39:43
+      - time: 21:25:29
       - code: demo-clustera
       - text: testdb Silent
     - listitem:
-      - time: 11:39:41
+      - time: 21:25:27
       - code: demo-clustera
       - text: Finished breaking demo-clustera, by presenter
     - listitem:
-      - time: 11:39:41
+      - time: 21:25:27
       - code: demo-clustera
       - text: Redis cluster Running
     - listitem:
-      - time: 11:39:41
+      - time: 21:25:27
       - code: demo-clustera
       - text: spec.clusterRecovery cleared
     - listitem:
-      - time: 11:39:41
+      - time: 21:25:26
       - code: demo-clustera
       - text: demo-clustera-2 2/2 Running
     - listitem:
-      - time: 11:39:40
+      - time: 21:25:26
       - code: demo-clustera
       - text: demo-clustera-2 1/2 Running
     - listitem:
-      - time: 11:39:40
+      - time: 21:25:26
       - code: demo-clustera
       - text: demo-clustera-2 0/2 Running
     - listitem:
-      - time: 11:39:40
+      - time: 21:25:26
       - code: demo-clustera
       - text: demo-clustera-2 0/2 ContainerCreating
     - listitem:
-      - time: 11:39:40
+      - time: 21:25:26
       - code: demo-clustera
       - text: demo-clustera-2 0/2 Pending
     - listitem:
-      - time: 11:39:40
+      - time: 21:25:26
       - code: demo-clustera
       - text: demo-clustera-1 2/2 Running
     - listitem:
-      - time: 11:39:40
+      - time: 21:25:26
       - code: demo-clustera
       - text: demo-clustera-1 1/2 Running
     - listitem:
-      - time: 11:39:40
+      - time: 21:25:25
       - code: demo-clustera
       - text: demo-clustera-1 0/2 Running
     - listitem:
-      - time: 11:39:40
+      - time: 21:25:25
       - code: demo-clustera
       - text: demo-clustera-1 0/2 ContainerCreating
     - listitem:
-      - time: 11:39:39
-      - code: demo-clustera
-      - text: demo-clustera-1 0/2 Pending
-    - listitem:
-      - time: 11:39:39
+      - time: 21:25:25
       - code: demo-clustera
       - text: endpoints 10.244.0.8:11069
     - listitem:
-      - time: 11:39:39
+      - time: 21:25:25
+      - code: demo-clustera
+      - text: demo-clustera-1 0/2 Pending
+    - listitem:
+      - time: 21:25:25
       - code: demo-clustera
       - text: Redis cluster Initializing
     - listitem:
-      - time: 11:39:39
+      - time: 21:25:25
       - code: demo-clustera
       - text: demo-clustera-0 2/2 Running
     - listitem:
-      - time: 11:39:39
+      - time: 21:25:25
       - code: demo-clustera
       - text: demo-clustera-0 1/2 Running
     - listitem:
-      - time: 11:39:39
+      - time: 21:25:25
       - code: demo-clustera
       - text: demo-clustera-0 0/2 Running
     - listitem:
-      - time: 11:39:39
+      - time: 21:25:25
       - code: demo-clustera
       - text: demo-clustera-0 0/2 ContainerCreating
     - listitem:
-      - time: 11:39:37
+      - time: 21:25:23
       - code: demo-clustera
       - text: attendees get 500 via testdb
     - listitem:
-      - time: 11:39:36
+      - time: 21:25:23
       - code: demo-clustera
       - text: demo-clustera-0 0/2 Pending
     - listitem:
-      - time: 11:39:36
+      - time: 21:25:22
       - code: demo-clustera
       - text: Redis cluster RecoveringFirstPod
     - listitem:
-      - time: 11:39:36
-      - code: demo-clustera
-      - text: demo-clustera-2 deleted
-    - listitem:
-      - time: 11:39:36
-      - code: demo-clustera
-      - text: demo-clustera-1 deleted
-    - listitem:
-      - time: 11:39:36
-      - code: demo-clustera
-      - text: demo-clustera-2 0/2 Terminating
-    - listitem:
-      - time: 11:39:36
+      - time: 21:25:22
       - code: demo-clustera
       - text: demo-clustera-0 deleted
     - listitem:
-      - time: 11:39:36
+      - time: 21:25:22
       - code: demo-clustera
-      - text: demo-clustera-0 0/2 Terminating
+      - text: demo-clustera-1 deleted
     - listitem:
-      - time: 11:39:36
+      - time: 21:25:22
+      - code: demo-clustera
+      - text: demo-clustera-2 deleted
+    - listitem:
+      - time: 21:25:22
       - code: demo-clustera
       - text: demo-clustera-1 0/2 Terminating
     - listitem:
-      - time: 11:39:36
+      - time: 21:25:22
+      - code: demo-clustera
+      - text: demo-clustera-0 0/2 Terminating
+    - listitem:
+      - time: 21:25:22
+      - code: demo-clustera
+      - text: demo-clustera-2 0/2 Terminating
+    - listitem:
+      - time: 21:25:21
       - code: demo-clustera
       - text: endpoints <none>
     - listitem:
-      - time: 11:39:36
-      - code: demo-clustera
-      - text: demo-clustera-0 2/2 Terminating
-    - listitem:
-      - time: 11:39:36
-      - code: demo-clustera
-      - text: demo-clustera-2 2/2 Terminating
-    - listitem:
-      - time: 11:39:36
+      - time: 21:25:21
       - code: demo-clustera
       - text: testdb Down
     - listitem:
-      - time: 11:39:36
+      - time: 21:25:21
+      - code: demo-clustera
+      - text: demo-clustera-2 2/2 Terminating
+    - listitem:
+      - time: 21:25:21
       - code: demo-clustera
       - text: demo-clustera-1 2/2 Terminating
     - listitem:
-      - time: 11:39:35
+      - time: 21:25:21
+      - code: demo-clustera
+      - text: demo-clustera-0 2/2 Terminating
+    - listitem:
+      - time: 21:25:21
       - code: demo-clustera
       - text: Redis cluster RecoveryReset
     - listitem:
-      - time: 11:39:35
+      - time: 21:25:21
       - code: demo-clustera
       - text: spec.clusterRecovery set to true
     - listitem:
-      - time: 11:39:35
+      - time: 21:25:21
       - code: demo-clustera
       - text: Breaking demo-clustera, by presenter

@@ -5,18 +5,18 @@
   - status
 - main:
   - list:
-    - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. Database: serving. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "Replication between demo-clustera and demo-clusterb: active."
 - region "Apps connected to the database":
   - paragraph: Applications demo-clustera
   - list:
-    - listitem: orders-service no database
-    - listitem: this shop no database
+    - listitem: orders-service still down after 2 s
+    - listitem: this shop recovered in 0.2 s
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 8 s, then 504 for 7 s, then 200 for 18 s, then 500 for 0.2 s, then 200 for 2 s."
-    - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 8 s, then silent for 16 s, then down for 0.1 s, then serving for 9 s, then down for 0.2 s, then serving for 2 s."
+    - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 8 s, then 504 for 7 s, then 200 for 22 s, then 500 for 0.2 s, then 200 for 2 s."
+    - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 8 s, then silent for 17 s, then down for 0.1 s, then serving for 12 s, then down for 0.2 s, then serving for 2 s."
   - paragraph: 1 attendee sees the shop
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
@@ -30,7 +30,6 @@
 #   200 OK
 #   Service
 #   testdb
-#   1 endpoint
 #   Database
 #   serving
 #   2 of 3 Redis pods ready
@@ -61,7 +60,8 @@
 #   504
 #   200
 #   Database
-#   silent
+#   silent · 17 s
+#   serving
 #   −1:00
 #   −0:30
 #   now

@@ -10,11 +10,11 @@
   - list:
     - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-    - listitem: "Replication between demo-clustera and demo-clusterb: lag 0 ms."
+    - listitem: "Replication between demo-clustera and demo-clusterb: lag 1 ms."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for at least 6 s."
-    - listitem: "Database in demo-clustera: serving for at least 6 s."
+    - listitem: "Shop in demo-clustera: 200 for at least 5 s."
+    - listitem: "Database in demo-clustera: serving for at least 5 s."
   - paragraph: No attendees yet
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
@@ -51,7 +51,7 @@
 #   Active-
 #   Active
 #   replication
-#   lag 0 ms
+#   lag 1 ms
 # drawn:
 #   demo-clustera
 #   Shop

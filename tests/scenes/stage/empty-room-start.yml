@@ -11,13 +11,13 @@
     - listitem: "Replication between demo-clustera and demo-clusterb: lag 1 ms."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for at least 4 s."
-    - listitem: "Database in demo-clustera: serving for at least 4 s."
+    - listitem: "Shop in demo-clustera: 200 for at least 6 s."
+    - listitem: "Database in demo-clustera: serving for at least 6 s."
   - paragraph: No attendees yet
-  - 'figure "Phones cannot reach this address: 127.0.0.1 :34553 Restart with --room"':
+  - 'figure "Phones cannot reach this address: 127.0.0.1 :39877 Restart with --room"':
     - strong:
       - text: "Phones cannot reach this address:"
-      - code: 127.0.0.1 :34553
+      - code: 127.0.0.1 :39877
     - paragraph: Restart with
     - list:
       - listitem:

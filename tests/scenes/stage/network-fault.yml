@@ -11,12 +11,12 @@
 - region "Apps connected to the database":
   - paragraph: Applications demo-clustera
   - list:
-    - listitem: orders-service hung 6.0 s
-    - listitem: this shop hung 4.0 s
+    - listitem: orders-service recovered in 2.6 s
+    - listitem: this shop recovered in 0.2 s
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 8 s, then 504 for 7 s, then 200 for 18 s, then 500 for 0.2 s, then 200 for 13 s, then 504 for 2 s."
-    - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 8 s, then silent for 16 s, then down for 0.1 s, then serving for 9 s, then down for 0.2 s, then serving for 13 s, then silent for 2 s."
+    - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 8 s, then 504 for 7 s, then 200 for 22 s, then 500 for 0.2 s, then 200 for 11 s, then 504 for 2 s."
+    - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 8 s, then silent for 17 s, then down for 0.1 s, then serving for 12 s, then down for 0.2 s, then serving for 11 s, then silent for 2 s."
   - paragraph: 1 attendee sees 504
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
@@ -64,7 +64,7 @@
 #   200
 #   200
 #   Database
-#   silent
+#   silent · 17 s
 #   serving
 #   −1:00
 #   −0:30

@@ -11,10 +11,10 @@
     - listitem: "Shop in my-redis: 200 for at least 6 s, then 504 for 2 s."
     - listitem: "Database in my-redis: serving for at least 6 s, then silent for 2 s."
   - paragraph: No attendees yet
-  - 'figure "Phones cannot reach this address: 127.0.0.1 :42929 Restart with --room"':
+  - 'figure "Phones cannot reach this address: 127.0.0.1 :41861 Restart with --room"':
     - strong:
       - text: "Phones cannot reach this address:"
-      - code: 127.0.0.1 :42929
+      - code: 127.0.0.1 :41861
     - paragraph: Restart with
     - list:
       - listitem:

@@ -11,8 +11,8 @@
     - listitem: "Replication between demo-clustera and demo-clusterb: paused."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 2 s."
-    - listitem: "Database in demo-clustera: serving for 9 s, then down for 2 s."
+    - listitem: "Shop in demo-clustera: 500 for 4 s, then 200 for 11 s, then 500 for 2 s."
+    - listitem: "Database in demo-clustera: serving for 11 s, then down for 2 s."
   - paragraph: 1 attendee sees 500
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":

@@ -7,32 +7,21 @@
       - /url: /sites/demo-clusterb
     - link "Console":
       - /url: /admin
-  - timer "Time": 0:02
+  - timer "Time": 0:03
 - main:
   - status:
     - heading "Owls right" [level=2]
-    - paragraph: "Your finding in demo-clusterb: Nobody ran rladmin."
+    - paragraph: "Your finding in demo-clustera: Nobody ran rladmin."
     - heading "The answer" [level=3]
-    - paragraph: Someone ran a cluster recovery in demo-clusterb, which rebuilds the nodes but not the databases. testdb accepted connections and waited for rladmin.
-  - heading "The shop in demo-clusterb times out with 504." [level=2]
+    - paragraph: Someone ran a cluster recovery in demo-clustera, which rebuilds the nodes but not the databases. testdb accepted connections and waited for rladmin.
+  - heading "The shop in demo-clustera times out with 504." [level=2]
   - paragraph: The presenter types the kubectl commands. Say what your team wants to see.
   - list:
-    - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-    - listitem: "demo-clusterb: the shop returns 504 Timeout via testdb. Database: silent. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "demo-clustera: the shop returns 504 Timeout via testdb. Database: silent. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "Replication between demo-clustera and demo-clusterb: unknown."
   - heading "Solved once every check passes" [level=3]
   - code: demo-clustera
-  - list:
-    - listitem:
-      - img "Met:": ✓
-      - text: the shop has a pod
-    - listitem:
-      - img "Met:": ✓
-      - text: the shop writes
-    - listitem:
-      - img "Met:": ✓
-      - text: no second database to check
-  - code: demo-clusterb
   - list:
     - listitem:
       - img "Met:": ✓
@@ -43,21 +32,32 @@
     - listitem:
       - img "Not checked:": –
       - text: no write to replicate
+  - code: demo-clusterb
+  - list:
+    - listitem:
+      - img "Met:": ✓
+      - text: the shop has a pod
+    - listitem:
+      - img "Met:": ✓
+      - text: the shop writes
+    - listitem:
+      - img "Met:": ✓
+      - text: no second database to check
   - region "Hints":
     - list:
       - listitem:
         - paragraph: The pods are ready. Does that mean that the database is?
       - listitem:
         - paragraph: Compare the state of the cluster with that of its database.
-        - code: kubectl --context demo-clusterb -n redis get rec,redb
+        - code: kubectl --context demo-clustera -n redis get rec,redb
         - button "Copy the command": Copy
         - status
-        - code: kubectl --context demo-clusterb -n redis exec demo-clusterb-0 -- rladmin status
+        - code: kubectl --context demo-clustera -n redis exec demo-clustera-0 -- rladmin status
         - button "Copy the command": Copy
         - status
       - listitem:
         - paragraph: The database is waiting to be recovered.
-        - code: kubectl --context demo-clusterb -n redis exec demo-clusterb-0 -- rladmin recover all
+        - code: kubectl --context demo-clustera -n redis exec demo-clustera-0 -- rladmin recover all
         - button "Copy the command": Copy
         - status
     - paragraph:
@@ -69,11 +69,12 @@
 #   A
 #   demo-clustera
 #   Shop
-#   200 OK
+#   504 Timeout
+#   for 4 s
 #   Service
 #   testdb
 #   Database
-#   serving
+#   silent
 #   3 of 3 pods ready
 #   quorum
 #   Redis cluster (rec)
@@ -81,12 +82,11 @@
 #   B
 #   demo-clusterb
 #   Shop
-#   504 Timeout
-#   for 4 s
+#   200 OK
 #   Service
 #   testdb
 #   Database
-#   silent
+#   serving
 #   3 of 3 pods ready
 #   quorum
 #   Redis cluster (rec)

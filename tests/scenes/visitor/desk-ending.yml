@@ -9,14 +9,14 @@
       - paragraph:
         - text: The outage
         - link "Replay":
-          - /url: /replay/20270105-113935-demo-clustera
+          - /url: /replay/20270105-212521-demo-clustera
         - link "Report":
-          - /url: /report/20270105-113935-demo-clustera
+          - /url: /report/20270105-212521-demo-clustera
       - list "Steps":
         - listitem:
           - button "✓ The ending" [expanded]
           - heading "The outage is over." [level=2]
-          - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5 s."
+          - paragraph: "A short timeout and a circuit breaker made the error fast: 0.1 ms instead of 5 s."
       - heading "Sign in as the presenter" [level=2]
       - text: Passcode
       - textbox "Passcode"
@@ -33,18 +33,18 @@
           - listitem:
             - group:
               - text: ▸
-              - time: 11:39:59
-              - text: Repair demo-clustera Repaired in 0.5 s. by presenter
+              - time: 21:25:46
+              - text: Repair demo-clustera Repaired in 0.6 s. by presenter
           - listitem:
             - group:
               - text: ▸
-              - time: 11:39:50
-              - text: Fail over Failover set up in 0.8 s. by presenter
+              - time: 21:25:37
+              - text: Fail over Failover set up in 0.7 s. by presenter
           - listitem:
             - group:
               - text: ▸
-              - time: 11:39:35
-              - text: Break demo-clustera The cluster is back after 5.5 s. Repair its database if that has not returned with it. by presenter
+              - time: 21:25:21
+              - text: Break demo-clustera The cluster is back after 5.6 s. Repair its database if that has not returned with it. by presenter
     - paragraph: The outage is over.
   - region "Live state":
     - tabpanel "Overview":
@@ -72,8 +72,8 @@
           - listitem: 8 of 13 requests failed
           - listitem: 0 writes lost
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 8 s, then 504 for 7 s, then 200 for 11 s."
-        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 8 s, then silent for 16 s, then down for 0.1 s, then serving for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 8 s, then 504 for 7 s, then 200 for 12 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 8 s, then silent for 17 s, then down for 0.1 s, then serving for 1 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -121,7 +121,7 @@
 #   Database
 #   serving
 #   down · 8 s
-#   silent · 16 s
+#   silent · 17 s
 #   −0:05
 #   0:00
 #   0:05

@@ -34,8 +34,8 @@
           - listitem:
             - group:
               - text: ▸
-              - time: 11:39:35
-              - text: Break demo-clustera The cluster is back after 5.5 s. Repair its database if that has not returned with it. by presenter
+              - time: 21:25:21
+              - text: Break demo-clustera The cluster is back after 5.6 s. Repair its database if that has not returned with it. by presenter
     - paragraph: The pods are back. The database is not.
   - region "Live state":
     - tabpanel "Overview":
@@ -66,11 +66,11 @@
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 10s":
-            - row "demo-clustera-1 2/2 Running 0 7s":
-            - row "demo-clustera-2 2/2 Running 0 6s":
+            - row "demo-clustera-0 2/2 Running 0 9s":
+            - row "demo-clustera-1 2/2 Running 0 6s":
+            - row "demo-clustera-2 2/2 Running 0 5s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 8 s, then 504 for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 8 s, then 504 for 1 s."
         - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 8 s, then silent for 2 s."
   - region "The shop's page":
     - combobox "The shop of":

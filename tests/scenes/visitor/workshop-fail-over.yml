@@ -59,19 +59,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 58s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 17s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 12s":
-            - row "demo-clustera-1 2/2 Running 0 8s":
-            - row "demo-clustera-2 2/2 Running 0 7s":
+            - row "demo-clustera-0 2/2 Running 0 8s":
+            - row "demo-clustera-1 2/2 Running 0 7s":
+            - row "demo-clustera-2 2/2 Running 0 6s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 40 s, then 500 for 10 s, then 504 for 3 s."
-        - listitem: "Database in demo-clustera: serving for at least 40 s, then down for 11 s, then silent for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 9 s, then 500 for 5 s, then 504 for 2 s."
+        - listitem: "Database in demo-clustera: serving for at least 8 s, then down for 5 s, then silent for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -115,11 +115,10 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 10 s
-#   504
+#   500
 #   Database
 #   serving
-#   down · 11 s
+#   down
 #   −1:00
 #   −0:45
 #   −0:30

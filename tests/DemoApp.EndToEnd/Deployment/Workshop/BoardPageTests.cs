@@ -1,0 +1,47 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using DemoApp.EndToEnd.Operations;
+using DemoApp.EndToEnd.Pages;
+using DemoApp.EndToEnd.Running;
+using Microsoft.Playwright;
+using Xunit;
+using static Microsoft.Playwright.Assertions;
+
+namespace DemoApp.EndToEnd.Deployment.Workshop;
+
+/// <summary>The board in a browser. All of its rows show the same lab.</summary>
+[Collection(typeof(MostlyWaiting))]
+public sealed class BoardPageTests
+{
+    [Theory]
+    [InlineData(10, 1366, 640)]
+    [InlineData(30, 1920, 1080)]
+    public async Task Board_OfAClassWithTwoDrills_StartsATeamOver_AndFitsTheProjector(int teams, int width, int height)
+    {
+        await using var lab = await DemoProgram.StartAsync("0.02", "--Workshop:Team=team-1");
+        var entries = Enumerable.Range(1, teams)
+            .Select(n => new { name = $"team-{n}", address = lab.Address, passcode = DemoProgram.Passcode });
+        await File.WriteAllTextAsync(
+            Path.Combine(lab.Folder, "teams.json"), JsonSerializer.Serialize(entries), TestContext.Current.CancellationToken);
+        await using var board = new ChildProcessHost([], ["board", lab.Folder, "--Urls=http://127.0.0.1:0"], lab.Folder, TextWriter.Null);
+        var link = await Until.SeenAsync("the sign-in link", () => Regex.Match(board.Output, @"http\S+#token=\S+"), match => match.Success);
+        await using var browsers = await Browsers.StartAsync();
+        var page = await browsers.OpenAsync(link.Value, width, height);
+
+        foreach (var step in (string[])["Second drill", "Done"])
+        {
+            await (await PlayedDrill.BeginAsync(lab, incident: 6)).HintsAsync();
+            await page.GetByRole(AriaRole.Button, new() { Name = "Start over…" }).ClickAsync();
+            await page.Locator("#team").SelectOptionAsync("team-1");
+            await page.GetByRole(AriaRole.Button, new() { Name = "Reset", Exact = true }).ClickAsync();
+            await Expect(page.Locator(".board-title")).ToHaveTextAsync(Enumerable.Repeat(step, teams));
+            await Expect(page.Locator("#outcomes dd")).ToHaveTextAsync("Reset. Its results are kept.");
+            await page.GetByRole(AriaRole.Button, new() { Name = "Close" }).ClickAsync();
+        }
+
+        await Expect(page.Locator(".board-notes").Last).ToHaveTextAsync(new Regex(@"^given up after .*, 3 hints; given up .*, 3 hints$"));
+        await Browsers.KeepAsync(page, $"board-{teams}");
+        Assert.Empty(await page.FindFaultsAsync());
+        browsers.AssertNoComplaints();
+    }
+}
