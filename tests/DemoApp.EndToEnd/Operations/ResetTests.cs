@@ -97,7 +97,8 @@ public sealed class ResetTests(SharedLab shared) : SharedLabTests(shared)
     public async Task Reset_OfARealDatabaseFullOfOtherKeys_KeepsThem_AndNamesTheWayOut()
     {
         await using var replica = await Lab.ReplicaAsync();
-        (await Lab.RedisAsync(0, "setrange", "myapp:large", "2000000", "x")).Succeeded();
+        const string large = "shop:cart:0123456789abcdef0123456789abcdef";
+        (await Lab.RedisAsync(0, "setrange", large, "2000000", "x")).Succeeded();
         await KubectlAsync("patch", "redb", "testdb", "--type=merge", """--patch={"spec":{"memorySize":"1MB"}}""");
         await Until.SeenAsync(
             "the warning", () => replica.AskAsync(Requests.Reset, "?validateOnly=true"),
@@ -107,7 +108,7 @@ public sealed class ResetTests(SharedLab shared) : SharedLabTests(shared)
 
         await replica.OperationAsync(
             id, "the way out", view => $"{view}".Contains("A reset deletes only the shop", StringComparison.Ordinal));
-        Assert.Equal("1\n", (await Lab.RedisAsync(0, "del", "myapp:large")).Output);
+        Assert.Equal("1\n", (await Lab.RedisAsync(0, "del", large)).Output);
         await replica.EndedAsync(id, "succeeded");
     }
 

@@ -79,18 +79,21 @@ public sealed partial class StartOverTests(SharedLab shared) : SharedLabTests(sh
         Assert.Equal(first, await lab.ListObjectsAsync());
     }
 
-    [Fact]
-    public async Task Reset_OfAShopKeyWithAnotherType_DeletesOnlyThatKey()
+    [Theory]
+    [InlineData("shop:orders")]
+    [InlineData(Cart)]
+    [InlineData($"shop:writes:{{{Cart}}}:{A}")]
+    public async Task Reset_OfAShopKeyWithAnotherType_DeletesOnlyThatKey(string key)
     {
-        (await Lab.RedisAsync(0, "set", "shop:orders", "oops")).Succeeded();
-        (await Lab.RedisAsync(0, "set", "mine", "1")).Succeeded();
+        (await Lab.RedisAsync(0, "set", key, "oops")).Succeeded();
+        (await Lab.RedisAsync(0, "set", "shop:mine", "1")).Succeeded();
 
         var (plan, result) = (await PlanAsync(), await ResetAsync());
 
-        Assert.Contains("Warning: deletes the shop's key shop:orders (it holds another type).", plan);
-        Assert.Equal("Reset. Deleted the shop's key shop:orders (it holds another type).", result);
+        Assert.Contains($"Warning: deletes the shop's key {key} (it holds another type).", plan);
+        Assert.Equal($"Reset. Deleted the shop's key {key} (it holds another type).", result);
         await Lab.StatusBecomesAsync("/", 200);
-        Assert.Equal("1\n", (await Lab.RedisAsync(0, "del", "mine")).Output);
+        Assert.Equal("1\n", (await Lab.RedisAsync(0, "del", "shop:mine")).Output);
     }
 
     [Fact]

@@ -13,15 +13,6 @@ internal sealed class KeyRepair(TestdbSites sites, TestdbOptions options, TimePr
 {
     private const int BatchSize = 500;
 
-    /// <summary>The keys that every attendee depends on. The probe's key works only while it does not exist.</summary>
-    private static readonly (string Key, RedisType Type)[] SharedKeys =
-    [
-        (ShopKeys.Visits, RedisType.SortedSet),
-        (ShopKeys.Orders, RedisType.SortedSet),
-        (ShopKeys.OrderCarts, RedisType.SortedSet),
-        (CommandProbes.Key, RedisType.None),
-    ];
-
     /// <summary>Finds the shop's keys that hold a value of another type.</summary>
     public Task<string[]?> FindBrokenAsync(string site, CancellationToken ct) => UseAsync<string[]?>(site, FindBrokenAsync, ct);
 
@@ -66,15 +57,29 @@ internal sealed class KeyRepair(TestdbSites sites, TestdbOptions options, TimePr
 
     private static async Task<string[]?> FindBrokenAsync(IDatabase database)
     {
-        var types = await Task.WhenAll(SharedKeys.Select(shared => database.KeyTypeAsync(shared.Key)));
-        var broken = SharedKeys.Where((shared, index) => types[index] != RedisType.None && types[index] != shared.Type);
-        return [.. broken.Select(shared => shared.Key)];
+        List<string> broken = [];
+        await foreach (var keys in Scan(database, ShopKeys.All).Select(key => key.ToString()).Chunk(BatchSize))
+        {
+            var types = await Task.WhenAll(keys.Select(key => database.KeyTypeAsync(key)));
+            broken.AddRange(keys.Where((key, index) => types[index] != RedisType.None && !MayHaveType(key, types[index])));
+        }
+        return [.. broken.Order(StringComparer.Ordinal)];
+    }
+
+    private static bool MayHaveType(string key, RedisType type)
+    {
+        if (!IsShopData(key))
+        {
+            // The probe's key works only while it does not exist. Any other key is not the shop's.
+            return key != CommandProbes.Key;
+        }
+        return type == (ShopKeys.IsCart(key) ? RedisType.Hash : RedisType.SortedSet);
     }
 
     private static bool IsShopData(RedisKey key) => key == ShopKeys.Visits || ShopKeys.IsAttendeeData(key.ToString());
 
-    private static IAsyncEnumerable<RedisKey> Scan(IDatabase database) =>
-        database.Multiplexer.GetServers()[0].KeysAsync(pageSize: BatchSize);
+    private static IAsyncEnumerable<RedisKey> Scan(IDatabase database, string pattern = "*") =>
+        database.Multiplexer.GetServers()[0].KeysAsync(pattern: pattern, pageSize: BatchSize);
 
     private async Task<T?> UseAsync<T>(string site, Func<IDatabase, Task<T>> use, CancellationToken ct)
     {

@@ -27,9 +27,9 @@ public sealed class FullDatabaseTests : IAsyncLifetime
         await using var redis = await ConnectionMultiplexer.ConnectAsync(
             program.Services.GetRequiredService<TestdbSites>().Home.Config.Testdb);
         var database = redis.GetDatabase();
-        RedisKey[] others = ["myapp:setting", $"shop:cart:{new string('e', 32)}", $"shop:cart:{new string('f', 32)}"];
-        await Task.WhenAll(database.StringSetAsync(others[0], "1"), database.StringSetAsync(others[1], "1"));
-        await database.HashSetAsync(others[2], "sku-17", 2);
+        RedisKey[] others = ["myapp:setting", $"shop:cart:{new string('f', 32)}"];
+        await database.StringSetAsync(others[0], "1");
+        await database.HashSetAsync(others[1], "sku-17", 2);
         using var client = program.Client(presenter: true);
 
         await FillWithCartsAsync(client, database);

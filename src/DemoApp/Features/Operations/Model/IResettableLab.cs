@@ -26,7 +26,7 @@ internal interface IResettableLab
     /// <param name="keepsOutage">Whether the faults, the routes and the federation stay, because a shop may still depend on them.</param>
     Task<LabPass> RestoreAsync(bool keepsOutage, CancellationToken ct);
 
-    /// <summary>Finds the shop's keys that hold a value of another type, which makes every page fail.</summary>
+    /// <summary>Finds the shop's keys that hold a value of another type, which makes the pages that use them fail.</summary>
     /// <returns>None if the database does not answer.</returns>
     Task<string[]> FindBrokenKeysAsync(string cluster, CancellationToken ct);
 

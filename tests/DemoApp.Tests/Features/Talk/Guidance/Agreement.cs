@@ -8,6 +8,7 @@ using DemoApp.Features.Strategies;
 using DemoApp.Features.Talk.Guidance;
 using DemoApp.Features.Talk.Lessons;
 using DemoApp.Features.Talk.Stories;
+using DemoApp.Redis;
 using Xunit;
 
 namespace DemoApp.Tests.Features.Talk.Guidance;
@@ -59,7 +60,11 @@ internal sealed class Agreement
 
         var replayed = reports.SelectMany(report => report.Sites.SelectMany(site => ClusterPeriod.List(report, site.Site)))
             .ToLookup(period => Describe(period.Cluster));
-        foreach (var (at, live) in diagnoses.Where(seen => seen.Cluster is { OpenIncident: not null, Facts.IsListed: true }))
+
+        // After a restart, a report keeps a cluster's stored state until its shop has a route, which can take longer than the lag.
+        var known = diagnoses.Where(
+            seen => seen.Cluster is { OpenIncident: not null, Facts.IsListed: true, Shop: not TestdbStatus.Unknown });
+        foreach (var (at, live) in known)
         {
             Assert.True(
                 replayed[Describe(live)].Any(

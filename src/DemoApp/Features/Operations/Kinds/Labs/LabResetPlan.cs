@@ -39,7 +39,7 @@ internal static class LabResetPlan
             .. PlanLine.If(restored.Length > 0, $"Restores {Wording.List(restored)}."),
             .. PlanLine.If(deleted.Length > 0, PlanLine.Warning($"deletes {Wording.List(deleted)}.")),
             .. PlanLine.If(
-                !lab.BrokenKeys.IsEmpty, PlanLine.Warning($"deletes {Wording.List(lab.BrokenKeys.Select(LabWording.BrokenKey))}.")),
+                !lab.BrokenKeys.IsEmpty, PlanLine.Warning($"deletes {Wording.List(LabWording.ListBrokenKeys(lab.BrokenKeys))}.")),
             .. MemoryCleanup.Plan([.. lab.FullOfShopData.Select(world.Cluster)], world),
             .. isPlanned ? ResetKind.DescribeSteps(world) : DescribeUnplanned(lab, world),
         ];

@@ -219,7 +219,7 @@ internal sealed class LabResetRun(StepContext context, bool hasPlannedRound, boo
         List<string> deleted =
         [
             .. LabWording.List(changes.Where(change => change.Action == LabAction.Delete), world),
-            .. brokenKeys.Select(LabWording.BrokenKey),
+            .. LabWording.ListBrokenKeys(brokenKeys),
         ];
         if (otherKeys > 0)
         {

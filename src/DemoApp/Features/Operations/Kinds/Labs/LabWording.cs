@@ -14,11 +14,15 @@ internal static class LabWording
             .GroupBy(change => (change.Description, Detail: change.Action == LabAction.Create ? "missing" : change.Detail))
             .Select(same => Describe(same.Key.Description, same.Key.Detail, same.Select(change => change.Cluster)))
             .ToArray();
-        return phrases.Length <= MaxPhrases ? phrases : [.. phrases[..(MaxPhrases - 1)], $"{phrases.Length - MaxPhrases + 1} more objects"];
+        return Shorten(phrases, "objects");
 
         string Describe(string what, string? detail, IEnumerable<string> clusters) =>
             $"{what} in {Wording.Clusters(clusters.Select(world.Cluster), world)}" + (detail is null ? "" : $" ({detail})");
     }
 
-    public static string BrokenKey(string key) => $"the shop's key {key} (it holds another type)";
+    public static string[] ListBrokenKeys(IEnumerable<string> keys) =>
+        Shorten([.. keys.Select(key => $"the shop's key {key} (it holds another type)")], "such keys");
+
+    private static string[] Shorten(string[] phrases, string noun) =>
+        phrases.Length <= MaxPhrases ? phrases : [.. phrases[..(MaxPhrases - 1)], $"{phrases.Length - MaxPhrases + 1} more {noun}"];
 }
