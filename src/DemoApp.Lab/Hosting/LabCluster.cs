@@ -141,20 +141,21 @@ internal sealed class LabCluster : IAsyncDisposable
     /// <inheritdoc cref="LabControl.RestoreCheckpointAsync"/>
     public async Task<IEnumerable<string>?> RestoreAsync(string id, CancellationToken ct)
     {
-        if (Checkpoint?.FindBaseline(id) is not { } baseline)
+        if (Restorer?.List() is not { } current || Checkpoint!.FindBaseline(id, current) is not { } baseline)
         {
             return null;
         }
 
-        var differences = baseline.Compare(Restorer!.List());
+        var differences = baseline.Compare(current);
         var refused = await ApplyAsync(differences, ct);
-        var pending = differences.Where(difference => difference.Remedy != Remedy.Replace).Union(refused).ToArray();
+        var unfinished = differences.Where(difference => difference.Remedy != Remedy.Replace).Union(refused);
+        var pending = unfinished.Select(difference => difference.Path).Union(new StuckPods(Restorer.List()).Pending).ToArray();
         if (pending is [] && federation == LabFederation.Calico)
         {
             await known!.ApplyAsync(ct);
         }
 
-        return pending.Select(difference => $"{Name}: {difference.Path}");
+        return pending.Select(path => $"{Name}: {path}");
     }
 
     /// <inheritdoc cref="ObjectRestorer.ApplyAsync(IEnumerable{Difference}, CancellationToken)"/>

@@ -47,6 +47,22 @@ public sealed partial class StartOverTests(SharedLab shared) : SharedLabTests(sh
         Assert.Equal("Reset. Took back the drill's incident, and the changes during the drill.", await ResetAsync());
     }
 
+    [Theory]
+    [InlineData(true, "Reset. Took back the drill's incident, and the changes during the drill.")]
+    [InlineData(false, $"Deleted the Pod {B}-2 in {B} (it is stuck with another template).")]
+    public async Task Reset_OfAPodThatIsStuckOnAWrongImage_ReplacesIt(bool isDuringDrill, string result)
+    {
+        if (isDuringDrill)
+        {
+            await PlayedDrill.BeginAsync(Lab, incident: 6);
+        }
+        await RunAsync(B, "k set image sts/$C bootstrapper=nosuch");
+        await Until.SeenAsync(
+            "the stuck pod", () => Lab.RunInAsync(B, "k get pods"), pods => pods.Output.Contains("ImagePull", StringComparison.Ordinal));
+
+        Assert.EndsWith(result, await ResetAsync(), StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Reset_AfterACancelledDrillAndAnotherOperation_KeepsAUsersFederatedService()
     {

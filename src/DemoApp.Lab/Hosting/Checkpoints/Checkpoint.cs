@@ -13,17 +13,20 @@ internal sealed class Checkpoint(string file, DamagedFiles damaged)
         LabDirectory.WriteSecret(file, JsonSerializer.Serialize(new Content(Format, id, objects), JsonSerializerOptions.Web));
 
     /// <returns>Null if the checkpoint with this id is not there.</returns>
-    public Baseline? FindBaseline(string id)
+    public Baseline? FindBaseline(string id, IReadOnlyDictionary<string, JsonObject> current)
     {
         if (Read() is not { Objects: { } saved } content || content.Id != id)
         {
             return null;
         }
 
+        var stuck = new StuckPods(current);
+
         // The other clusters' ports may have changed in a restart, so their Secrets are left to LabRemoteClusters.
         return new(saved.Where(item => !IsRemoteSecret(item.Value)).ToDictionary(), WhyDelete);
 
-        string? WhyDelete(string path, JsonObject item) => saved.ContainsKey(path) || item.IsOwned() ? null : "it is newer than the drill";
+        string? WhyDelete(string path, JsonObject item) =>
+            saved.ContainsKey(path) || item.IsOwned() ? stuck.WhyDelete(path) : "it is newer than the drill";
     }
 
     private static bool IsRemoteSecret(JsonObject item) =>

@@ -45,6 +45,12 @@ internal sealed class FirstStateRestore(IReadOnlyList<LabCluster> clusters)
             return $"{Name(first.Item)} in {survey.Cluster.Name}";
         }
 
+        // A reset's usual steps would wait in vain for a pod that the template, restored only now, has left stuck.
+        if (new StuckPods(survey.Cluster.Restorer!.List()).Pending.Any(survey.Baseline.Objects.ContainsKey))
+        {
+            return $"the database pods in {survey.Cluster.Name}";
+        }
+
         // With a lower limit still in effect, the database would look full, and a reset would delete the shop's data.
         return survey.Cluster.HasFirstMemoryLimit ? null : $"the memory limit in {survey.Cluster.Name}";
     }

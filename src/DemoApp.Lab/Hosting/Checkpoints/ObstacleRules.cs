@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using DemoApp.Lab.Controllers;
 using DemoApp.Lab.Controllers.Federation;
 using DemoApp.Lab.Controllers.Pods.Nodes;
-using DemoApp.Lab.Controllers.Sets.Stateful;
 using k8s;
 using k8s.Models;
 
@@ -21,13 +20,14 @@ internal static class ObstacleRules
         IReadOnlyDictionary<string, JsonObject> current, OwnerTree owners)
     {
         var reasons = new Dictionary<string, string>(StringComparer.Ordinal);
+        var stuck = new StuckPods(current);
         var services = first.Values.Where(item => item.Kind() == "Service").ToArray();
         foreach (var (path, item) in current.Where(item => !first.ContainsKey(item.Key)))
         {
             var root = owners.FindRoot(path);
             if (first.ContainsKey(root))
             {
-                Add(path, FindStuckPod(item, current[owners.FindOwner(path)!]));
+                Add(path, stuck.WhyDelete(path));
             }
             else if (IsUsersRoot(root))
             {
@@ -93,18 +93,6 @@ internal static class ObstacleRules
                 "it has the name of the federated Service, but cannot federate",
             _ => null,
         };
-    }
-
-    /// <summary>A StatefulSet waits for a pod that an edited template keeps unready, even after the edit is undone.</summary>
-    private static string? FindStuckPod(JsonObject item, JsonObject owner)
-    {
-        var isUpToDate = owner.Status("observedGeneration") == owner.Text("generation");
-        if (item.Kind() != "Pod" || owner.Kind() != "StatefulSet" || !isUpToDate || item.IsReadyPod())
-        {
-            return null;
-        }
-
-        return item.Label(SetPod.RevisionLabel) == owner.Status("updateRevision") ? null : "it is stuck with another template";
     }
 
     private static bool Selects(JsonObject service, JsonObject pod) =>

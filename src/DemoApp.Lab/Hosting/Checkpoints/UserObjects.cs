@@ -12,7 +12,7 @@ internal static class UserObjects
     public static bool IsUsers(JsonObject item)
     {
         var isMadeByCluster = (item.Kind(), item.Text("name"))
-            is ("ServiceAccount", "default") or ("ConfigMap", "kube-root-ca.crt") or ("Service", "kubernetes");
+            is ("ControllerRevision", _) or ("ServiceAccount", "default") or ("ConfigMap", "kube-root-ca.crt") or ("Service", "kubernetes");
         var isMadeByMesh = item.Kind() == "ServiceImport" || item.Label("mirror.linkerd.io/mirrored-service") is not null;
         return !(isMadeByCluster || isMadeByMesh || item.IsDerived() || item.IsOwned() || item.IsDeleting() || item.IsDemoApps());
     }
