@@ -55,6 +55,7 @@ public sealed partial class CommandOutputTests(SharedLab shared) : IClassFixture
 
     private static string Mask(string text)
     {
+        text = OwnSettingsHint().Replace(text, "");
         text = Port().Replace(text, "PORT");
         text = Token().Replace(text, "TOKEN");
         return Folder().Replace(text, "FOLDER");
@@ -74,6 +75,10 @@ public sealed partial class CommandOutputTests(SharedLab shared) : IClassFixture
 
     [GeneratedRegex(@"^\d{4}-\d\d-\d\dT.*\n(      .*\n)*", RegexOptions.Multiline)]
     private static partial Regex LogEntry();
+
+    /// <summary>Only an installed program has this line, and the full tier tests the archive's.</summary>
+    [GeneratedRegex(@"^ +put your own in .*\n", RegexOptions.Multiline)]
+    private static partial Regex OwnSettingsHint();
 
     [GeneratedRegex(@"(?<=127\.0\.0\.1:|-p )\d+")]
     private static partial Regex Port();

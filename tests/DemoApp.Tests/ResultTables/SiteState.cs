@@ -28,7 +28,10 @@ internal sealed record SiteState(ClusterSnapshot Cluster, TestdbHealth Health, S
             ObservedAt = now,
             Rec = new(name, "Running", "Valid", ClusterRecovery: false)
             {
-                Nodes = 3, Generation = 7, License = "Valid", IsDisposable = true,
+                Nodes = 3,
+                Generation = 7,
+                License = "Valid",
+                IsDisposable = true,
             },
             Pods = CreatePods(name, count: 3, ready: 3),
             Endpoints = [$"{name}:6379"],
