@@ -64,6 +64,17 @@ public sealed partial class StartOverTests(SharedLab shared) : SharedLabTests(sh
     }
 
     [Fact]
+    public async Task Reset_OfAStatefulSetThatWasDeletedWithoutItsPods_GivesALabLikeANewOne()
+    {
+        var first = await Lab.ListObjectsAsync();
+        await RunAsync(A, "k delete sts $C --cascade=orphan --wait=false");
+
+        await ResetAsync();
+
+        Assert.Equal(first, await Lab.ListObjectsAsync());
+    }
+
+    [Fact]
     public async Task Reset_AfterACancelledDrillAndAnotherOperation_KeepsAUsersFederatedService()
     {
         await using var lab = await DemoProgram.StartAsync("0.02");

@@ -71,7 +71,18 @@ internal sealed class RevisionHistory(ClusterContext cluster)
         {
             var all = await cluster.Client.AppsV1.ListNamespacedControllerRevisionAsync(
                 set.Metadata.NamespaceProperty, cancellationToken: cancellationToken);
-            known[set.Metadata.Uid] = revisions = [.. all.Items.Where(r => r.IsOwnedBy(set.Metadata)).OrderBy(r => r.Revision)];
+
+            // As in Kubernetes, the set adopts orphans. It could not create their names again.
+            var orphans = all.Items.Where(r => Snapshots.IsOrphanOf(set, r)).ToArray();
+            var adoption = Patches.Merge(new { metadata = new { ownerReferences = new[] { Owners.Reference(set) } } });
+            foreach (var orphan in orphans)
+            {
+                await cluster.Client.AppsV1.PatchNamespacedControllerRevisionAsync(
+                    adoption, orphan.Name(), set.Namespace(), cancellationToken: cancellationToken);
+            }
+
+            var own = all.Items.Where(r => r.IsOwnedBy(set.Metadata)).Concat(orphans);
+            known[set.Metadata.Uid] = revisions = [.. own.OrderBy(r => r.Revision)];
         }
 
         return revisions;

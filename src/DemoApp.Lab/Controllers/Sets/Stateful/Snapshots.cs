@@ -32,6 +32,10 @@ internal static class Snapshots
         };
     }
 
+    /// <summary>Returns whether an earlier set of this name has left the revision behind, as with <c>--cascade=orphan</c>.</summary>
+    public static bool IsOrphanOf(V1StatefulSet set, V1ControllerRevision revision) =>
+        revision.Metadata.OwnerReferences is null or [] && revision.Name() == $"{set.Name()}-{revision.GetLabel(HashLabel)}";
+
     public static V1PodTemplateSpec Template(V1ControllerRevision revision)
     {
         var data = JsonNode.Parse(KubernetesJson.Serialize(revision.Data))!;
