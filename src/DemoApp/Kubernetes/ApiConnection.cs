@@ -15,7 +15,7 @@ namespace DemoApp.Kubernetes;
 /// <summary>The connection to one API server, as a kubeconfig describes it.</summary>
 internal sealed class ApiConnection : IDisposable
 {
-    /// <summary>Names the requests that KubernetesClient does not make, for audit logs and for gateways that demand the header.</summary>
+    /// <summary>Names DemoApp in audit logs, and for gateways that demand the header. The lab tells DemoApp's writes by it.</summary>
     public static readonly string UserAgent = $"{VersionInfo.Own.Name}/{VersionInfo.Own.Version}";
 
     private readonly ClusterAddress address;
@@ -84,6 +84,7 @@ internal sealed class ApiConnection : IDisposable
                 TokenProvider = read.TokenProvider,
                 Username = read.Username,
                 Password = read.Password,
+                UserAgent = UserAgent,
                 FirstMessageHandlerSetup = Prepare,
             },
             createHandler is null ? handlers : [.. handlers, createHandler()]);

@@ -36,6 +36,18 @@ public sealed partial class StartOverTests(SharedLab shared) : SharedLabTests(sh
     }
 
     [Fact]
+    public async Task Reset_OfAFailover_IsNotInterruptedByItsOwnWrites()
+    {
+        await Lab.DoAsync("""{"kind":"federate","cluster":"demo-clustera"}""");
+
+        var ended = await Lab.EndedAsync(await Lab.BeginAsync(Requests.Reset), "succeeded");
+
+        var writes = ended["steps"]!.AsArray().Where(step => $"{step!["role"]}" == "write").Take(3);
+        Assert.Equal(["succeeded", "succeeded", "succeeded"], writes.Select(step => step!.Status()));
+        Assert.Equal("Reset.", Duration().Replace($"{ended["result"]}", ""));
+    }
+
+    [Fact]
     public async Task Reset_DuringADrill_KeepsTheCauseOutOfItsPlan_AndSaysWhatItDid()
     {
         await PlayedDrill.BeginAsync(Lab, incident: 6);
