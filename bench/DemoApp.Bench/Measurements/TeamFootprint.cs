@@ -45,11 +45,12 @@ internal static partial class TeamFootprint
     /// <summary>Behind a cut link, each cluster fills its own limit and keeps logs for the other. Afterwards both hold all of it.</summary>
     private static async Task FillAndResetAsync(Lab lab, CancellationToken ct)
     {
-        var cut = $"{Repository.Root}/k8s/chaos/link-cut.yaml";
-        await lab.KubectlAsync(0, ["apply", "-f", cut], ct);
+        await CutLinkAsync(lab, from: 0, to: 1, ct);
+        await CutLinkAsync(lab, from: 1, to: 0, ct);
         await Task.WhenAll(FillApiServerAsync(lab, 0, ct), FillApiServerAsync(lab, 1, ct));
         await Task.WhenAll(FillTestdbAsync(lab, 0, ct), FillTestdbAsync(lab, 1, ct));
-        await lab.KubectlAsync(0, ["delete", "-f", cut], ct);
+        await lab.KubectlAsync(0, ["delete", "networkchaos", "link-cut"], ct);
+        await lab.KubectlAsync(1, ["delete", "networkchaos", "link-cut"], ct);
         await using (var client = await RespClient.ConnectAsync(lab.TestdbPort(0), ct))
         {
             await lab.Server.WaitUntilAsync("the replication", async () => await client.AskAsync(ct, "EXISTS", "large:1:0") is "1", ct);
@@ -58,6 +59,14 @@ internal static partial class TeamFootprint
         await lab.RunOperationAsync(new { kind = "reset", confirm = Lab.Cluster(0) }, ct);
         await lab.Server.WaitForPageAsync(Lab.Page(0), ct);
         await lab.Server.WaitForPageAsync(Lab.Page(1), ct);
+    }
+
+    private static async Task CutLinkAsync(Lab lab, int from, int to, CancellationToken ct)
+    {
+        var example = await File.ReadAllTextAsync($"{Repository.Root}/k8s/chaos/link-cut.yaml", ct);
+        var file = Path.Combine(lab.Server.Folder, "link-cut.yaml");
+        await File.WriteAllTextAsync(file, example.Replace(Lab.Cluster(1), Lab.Cluster(to), StringComparison.Ordinal), ct);
+        await lab.KubectlAsync(from, ["apply", "-f", file], ct);
     }
 
     private static async Task FillApiServerAsync(Lab lab, int cluster, CancellationToken ct)
