@@ -16,7 +16,8 @@ internal sealed record Baseline(IReadOnlyDictionary<string, JsonObject> Objects,
         var saved = Objects.GetValueOrDefault(path);
         if (current is null)
         {
-            return saved!.IsDerived() ? null : new(path, saved!.IsOwned() ? Remedy.AwaitController : Remedy.Create, saved!);
+            var remedy = saved!.IsOwned() ? Remedy.AwaitController : Remedy.Create;
+            return saved!.IsDerived() ? null : new(path, remedy, saved!);
         }
 
         if (current.IsDeleting())
