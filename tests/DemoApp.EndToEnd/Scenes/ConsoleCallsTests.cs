@@ -76,6 +76,35 @@ public sealed class ConsoleCallsTests(SceneFixture scenes)
     }
 
     [Fact]
+    public async Task Talk_ThatNeedsAConfirmation_AsksOnlyAfterAPress_AndStartsWithTheName()
+    {
+        await using var console = await scenes.OpenAsync("console/start");
+        await console.Page.EvaluateAsync("""
+            () => {
+              const { fetch } = window;
+              window.fetch = async (url, options) => {
+                if (!url.includes("validateOnly")) return fetch(url, options);
+                const plan = JSON.parse(options.body).confirm ? { allowed: true } : { allowed: false, confirm: "demo-clustera" };
+                return { ok: true, status: 200, text: async () => JSON.stringify(plan) };
+              };
+            }
+            """);
+        var name = console.Page.Locator("#guard-story");
+        await name.DispatchEventAsync("input");
+        await console.AdvanceAsync(seconds: 1);
+        Assert.False(await name.IsVisibleAsync());
+
+        await console.Button("Start the talk").ClickAsync();
+        await console.Page.Keyboard.TypeAsync("demo-clustera");
+        await console.AdvanceAsync(seconds: 1);
+        Assert.Empty(console.Commands);
+        await console.Button("Start the talk").ClickAsync();
+        await console.AdvanceAsync(seconds: 1);
+
+        Assert.Contains("\"confirm\":\"demo-clustera\"", Assert.Single(console.Commands).Body, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Reason_EnteredBeforeTheStopHasItsResponse_IsSent()
     {
         await using var console = await scenes.OpenAsync("console/start");

@@ -103,6 +103,7 @@ export function createPlanner(name, { request, onPlan, render }) {
   return {
     guard: guard.element, error, reasons, effects, observe, onChoice, start, canStart,
     isRefused: () => plan?.allowed === false && !plan.confirm,
+    needsConfirmation: () => plan?.allowed === false && Boolean(plan.confirm),
     /** Returns whether the lists still show the plan of an earlier choice. */
     isOutdated: () => JSON.stringify(request()) !== plannedChoice,
   };

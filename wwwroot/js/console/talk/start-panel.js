@@ -25,10 +25,11 @@ export function createStartPanel() {
   /** @param {Partial<OperationRequest>} fields @returns {OperationRequest} */
   const story = (fields) => ({ kind: "story", cluster: cluster.value(), ...fields });
   const planner = createPlanner("story", { request: () => story({ pause: "next" }), onPlan, render });
-  const talk = createButton("Start the talk", () => planner.start(story({ pause: "next" })));
-  const play = createButton("Play by itself", () =>
-    planner.start(story({ pause: pause.value(), repeat: mode.selected()[0] === "repeat" })));
-  const rehearse = createButton("Rehearse", () => planner.start(story({ rehearsal: true })));
+  const talk = createButton("Start the talk", () => start({ pause: "next" }));
+  const play = createButton("Play by itself", () => start({ pause: pause.value(), repeat: mode.selected()[0] === "repeat" }));
+  const rehearse = createButton("Rehearse", () => start({ rehearsal: true }));
+  // The question would push the guide's own button out of view, so it waits until somebody wants to start a story.
+  const question = el("div.start-question", { hidden: true }, planner.guard);
   const real = el("p.plan-warning.small"), warnings = el("ul.plan-warning.small");
   const result = createResultLine(), verdict = createVerdict();
 
@@ -39,12 +40,24 @@ export function createStartPanel() {
     el("details.fold", {}, el("summary", {}, "What will happen in the talk"), planner.effects));
   const notes = el("div.start", {},
     el("p.start-hint.small.soft", {}, "The talk takes five minutes, and tells you what to say. ", stage, " on the projector. ", phones),
-    real, warnings, planner.reasons, planner.error, planner.guard);
+    real, warnings, planner.reasons, planner.error, question);
   /** @type {Feed} */
   let feed;
 
   mode.show(Object.keys(MODES), ["once"], (value) => MODES[value]);
   pause.show(Object.keys(PAUSES), "PT10S", (value) => `${PAUSES[value]} between acts`);
+
+  /** @param {Partial<OperationRequest>} fields */
+  async function start(fields) {
+    if (planner.canStart()) {
+      question.hidden = true;
+      await planner.start(story(fields));
+      return;
+    }
+    question.hidden = false;
+    render();
+    question.querySelector("input")?.focus();
+  }
 
   /** @param {Partial<Plan>} plan */
   function onPlan(plan) {
@@ -61,7 +74,8 @@ export function createStartPanel() {
     verdict.show(latest);
     real.hidden = feed.mode !== "real";
     setSentence(real, `These clusters are real: the talk deletes the database's pods in ${cluster.value()}.`);
-    for (const button of [talk, play, rehearse]) button.disabled = !planner.canStart();
+    const canAsk = question.hidden && planner.needsConfirmation();
+    for (const button of [talk, play, rehearse]) button.disabled = !planner.canStart() && !canAsk;
   }
 
   return {
