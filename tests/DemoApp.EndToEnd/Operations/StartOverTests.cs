@@ -87,6 +87,21 @@ public sealed partial class StartOverTests(SharedLab shared) : SharedLabTests(sh
     }
 
     [Fact]
+    public async Task Reset_BesideABreakWhoseProgramHasDied_DoesNotWaitForThatBreak()
+    {
+        // Without a node for its pods, the break cannot end.
+        await RunAsync(A, "k cordon lab-node");
+        await using var replica = await Lab.LaunchReplicaAsync();
+        var orphan = await replica.BeginAsync("""{"kind":"break","cluster":"demo-clustera"}""");
+        await Lab.OperationAsync(orphan, "to write", operation => operation["steps"]![0]!.Status() == "succeeded");
+        await replica.KillAsync();
+
+        await ResetAsync();
+
+        await Lab.EndedAsync(orphan, "cancelled");
+    }
+
+    [Fact]
     public async Task Reset_AfterACancelledDrillAndAnotherOperation_KeepsAUsersFederatedService()
     {
         await using var lab = await DemoProgram.StartAsync("0.02");

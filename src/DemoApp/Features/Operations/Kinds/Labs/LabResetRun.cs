@@ -35,6 +35,12 @@ internal sealed class LabResetRun(StepContext context, bool hasPlannedRound, boo
     /// <summary>How long the controllers may take without a round. A rec's start takes a fifth of it.</summary>
     private TimeSpan WaitLimit => context.Get<OperationOptions>().Deadline / 2;
 
+    /// <summary>
+    /// Other operations do not count. A break whose program has died stays active until it is adopted, which takes the Leases that this
+    /// reset holds.
+    /// </summary>
+    private bool HasDrift => !StateDrift.Of(states.Current with { AllOperations = [] }).IsEmpty;
+
     public async Task<StepProgress> RunAsync(CancellationToken ct)
     {
         await WaitForDrillAsync(ct);
@@ -72,7 +78,7 @@ internal sealed class LabResetRun(StepContext context, bool hasPlannedRound, boo
     private async Task<StepProgress> AdvanceAsync(CancellationToken ct)
     {
         var outsideWrite = lab.NextOutsideWrite;
-        var needsRound = rounds == 0 || !StateDrift.Of(states.Current).IsEmpty;
+        var needsRound = rounds == 0 || HasDrift;
         var pass = await lab.RestoreAsync(keepsOutage: needsRound, ct);
         changes.AddRange(pass.Changes.Where(change => change.Action != LabAction.Keep));
         kept = [.. pass.Changes.Where(change => change.Action == LabAction.Keep)];
@@ -182,7 +188,7 @@ internal sealed class LabResetRun(StepContext context, bool hasPlannedRound, boo
             return StepProgress.Failed(failures[^1]);
         }
 
-        return StateDrift.Of(states.Current).IsEmpty ? StepProgress.Waits() : StepProgress.Waits("the clusters");
+        return HasDrift ? StepProgress.Waits("the clusters") : StepProgress.Waits();
     }
 
     private async Task<ImmutableArray<string>> RunNewStepsAsync(CancellationToken ct)
