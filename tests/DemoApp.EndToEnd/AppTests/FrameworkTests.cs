@@ -58,7 +58,7 @@ public sealed class FrameworkTests(SideBySide runs)
         var run = await runs["hybridcache-cached"];
 
         Assert.True(run.Answer.ExitCode == 2, run.Text);
-        Assert.Matches(@"NOT JUDGED  outage .*\n.*is served without Redis\..*\{n\}", run.Text);
+        Assert.Matches(@"NOT JUDGED  outage .*\n.*is served without Redis\.\n.*\{n\}", run.Text);
     }
 
     private static void AssertVerdictsAreTrue(TestRun run)
