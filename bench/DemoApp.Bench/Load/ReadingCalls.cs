@@ -22,12 +22,15 @@ internal static class ReadingCalls
         "/api/v1/reports/{report}?format=md", "/api/v1/reports/{report}?format=csv", "/api/v1/reports/{report}?format=html",
     ];
 
+    /// <summary>The stream has no end, and the labs have played no drill.</summary>
+    private static readonly string[] Untimed = ["/api/v1/live/stream", "/api/v1/progress/drills/{id}"];
+
     public static async Task<Call[]> ListAsync(HttpClient presenter, CancellationToken ct)
     {
         var values = await FindValuesAsync(presenter, ct);
         var document = await presenter.GetFromJsonAsync<JsonNode>("/swagger/v1/swagger.json", ct);
         var api = from path in document!["paths"]!.AsObject()
-                  where path.Value!["get"] is not null && !path.Key.EndsWith("/stream", StringComparison.Ordinal)
+                  where path.Value!["get"] is not null && !Untimed.Contains(path.Key)
                   select path.Key.Replace("reports/{id}", "reports/{report}").Replace("/download", "/download?format=xlsx");
         var gets = from path in Pages.Concat(api).Concat(Variants)
                    let address = values.Aggregate(path, (text, value) => text.Replace($"{{{value.Key}}}", value.Value))

@@ -23,6 +23,13 @@ internal static class PageThroughput
         await using var naive = await Servers.NaiveAsync(redis.Port, ct);
         await using var express = await Servers.ExpressAsync(redis.Port, ct);
         ServerProcess[] peers = [naive, express, withoutRedis];
+
+        // The shop without Redis makes its orders up, and takes none.
+        foreach (var shop in (ServerProcess[])[ours, naive, express])
+        {
+            using var phone = new Phone(shop.Address);
+            await phone.PlaceOrdersAsync(ct);
+        }
         await WarmUpAsync([ours, .. peers], ct);
 
         List<Figure> figures = [];
@@ -40,7 +47,6 @@ internal static class PageThroughput
         foreach (var shop in shops)
         {
             using var phone = new Phone(shop.Address);
-            await phone.PlaceOrdersAsync(ct);
             await phone.FillCartAsync(ct);
             Console.WriteLine($"  {shop.Name}: a page with a cart has {await phone.RefreshAsync(ct)} bytes with gzip");
             await Task.WhenAll(Loads.Select(load => WrkAsync(shop, load.Script, Connections / Loads.Length, WarmUpSeconds, ct)));

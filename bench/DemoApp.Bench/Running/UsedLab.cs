@@ -11,7 +11,8 @@ internal static partial class UsedLab
     private static readonly int Reports = Runs.Size(50, quick: 10);
     private static readonly int Carts = Runs.Size(200, quick: 10);
 
-    public static Lab Create() => new(pace: 0.02) { Settings = ["--Report:Most=1000", "--Shop:Quota=1000000"] };
+    /// <summary>Only a team's lab has a progress to ask for.</summary>
+    public static Lab Create() => new(pace: 0.02) { Settings = ["--Report:Most=1000", "--Shop:Quota=1000000", "--Workshop:Team=bench"] };
 
     public static async Task FillAsync(Lab lab, int scale, CancellationToken ct)
     {
