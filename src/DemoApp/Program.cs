@@ -1,18 +1,21 @@
 using DemoApp.Auth;
 using DemoApp.Cli;
+using DemoApp.Commands;
 using DemoApp.Composition;
-using DemoApp.Composition.Board;
-using DemoApp.Composition.NewLab;
-using DemoApp.Composition.Telemetry;
 using DemoApp.Features.Applications;
 using DemoApp.Features.Audience;
+using DemoApp.Features.Board;
 using DemoApp.Features.Console;
 using DemoApp.Features.Drill;
+using DemoApp.Features.LabAdmin.NewLab;
 using DemoApp.Features.Live;
 using DemoApp.Features.Mcp;
+using DemoApp.Features.Monitoring.Telemetry;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Api;
 using DemoApp.Features.Reports;
+using DemoApp.Features.Reports.Runs;
+using DemoApp.Features.Reports.Storage;
 using DemoApp.Features.Shop;
 using DemoApp.Features.Stage;
 using DemoApp.Features.Strategies;
@@ -30,7 +33,7 @@ using DemoApp.Redis;
 // core, the shop's requests and the replies of the test's proxy would wait for it.
 ThreadPool.SetMinThreads(Environment.ProcessorCount + 4, Environment.ProcessorCount);
 
-return await StartupErrors.ReportAsync(() => Commands.RunAsync(args, SettingCatalog.All, ServeAsync, AppTestHost.RunAsync));
+return await StartupErrors.ReportAsync(() => CommandLine.RunAsync(args, SettingCatalog.All, ServeAsync, AppTestHost.RunAsync));
 
 static Task ServeAsync(StartOptions start)
 {

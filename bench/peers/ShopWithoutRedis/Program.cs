@@ -1,10 +1,10 @@
 using DemoApp.Auth;
 using DemoApp.Composition;
-using DemoApp.Composition.Telemetry;
 using DemoApp.Features.Applications;
 using DemoApp.Features.Audience;
 using DemoApp.Features.Drill;
 using DemoApp.Features.Live;
+using DemoApp.Features.Monitoring.Telemetry;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Reports;
 using DemoApp.Features.Shop;

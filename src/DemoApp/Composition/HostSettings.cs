@@ -1,4 +1,5 @@
 using DemoApp.Cli;
+using DemoApp.Kubernetes.Discovery;
 using DemoApp.Lab.Hosting;
 using DemoApp.Platform.Edge;
 using DemoApp.Platform.Settings;

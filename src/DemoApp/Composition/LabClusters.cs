@@ -1,7 +1,7 @@
 using DemoApp.Auth;
-using DemoApp.Composition.Kubectl;
-using DemoApp.Composition.NewLab;
 using DemoApp.Features.Diagnosis;
+using DemoApp.Features.LabAdmin.Kubectl;
+using DemoApp.Features.LabAdmin.NewLab;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports;
 using DemoApp.Features.Shop;

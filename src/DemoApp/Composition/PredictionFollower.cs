@@ -1,6 +1,7 @@
 using DemoApp.Features.Audience;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Drill;
+using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Predictions;

@@ -1,7 +1,7 @@
 using DemoApp.Auth;
-using DemoApp.Composition.Kubectl;
-using DemoApp.Composition.Telemetry;
+using DemoApp.Features.LabAdmin.Kubectl;
 using DemoApp.Features.Mcp;
+using DemoApp.Features.Monitoring.Telemetry;
 using DemoApp.Features.Operations.Api;
 using DemoApp.Features.Reports;
 using DemoApp.Platform.Assets;

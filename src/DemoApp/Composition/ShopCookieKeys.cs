@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using DemoApp.Auth.Keys;
-using DemoApp.Composition.NewLab;
+using DemoApp.Features.LabAdmin.NewLab;
 using DemoApp.Features.Shop.Writes;
 using DemoApp.Platform.Files;
 using DemoApp.Platform.Targets;

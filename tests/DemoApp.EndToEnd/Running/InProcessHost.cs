@@ -1,7 +1,7 @@
 using System.Text;
 using DemoApp.Cli;
-using DemoApp.Composition;
-using DemoApp.Composition.Probes;
+using DemoApp.Commands;
+using DemoApp.Features.Monitoring.Probes;
 using DemoApp.Lab.Controllers;
 using DemoApp.Platform.Files;
 using DemoApp.Platform.Targets;

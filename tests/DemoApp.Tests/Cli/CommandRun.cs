@@ -13,7 +13,7 @@ internal sealed record CommandRun(int ExitCode, string Output, string[] Errors, 
         using StringWriter output = new(), error = new();
         StartOptions? start = null;
         AppTestOptions? test = null;
-        var code = await Commands.RunAsync(
+        var code = await CommandLine.RunAsync(
             args, SettingCatalog.All, options => Task.FromResult(start = options), TestAsync, output, error);
         var errors = error.ToString().Split(Environment.NewLine, StringSplitOptions.RemoveEmptyEntries);
         return new(code, output.ToString(), errors, start, test);

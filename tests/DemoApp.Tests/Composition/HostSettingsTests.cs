@@ -1,3 +1,4 @@
+using DemoApp.Cli;
 using DemoApp.Composition;
 using DemoApp.Features.Shop;
 using DemoApp.Kubernetes;

@@ -1,5 +1,5 @@
 using DemoApp.Cli;
-using DemoApp.Composition;
+using DemoApp.Commands;
 using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;

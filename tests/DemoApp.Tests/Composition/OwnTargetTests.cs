@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Http.Json;
 using System.Net.Sockets;
-using DemoApp.Composition;
+using DemoApp.Commands;
 using DemoApp.Features.Live;
 using DemoApp.Features.Talk.Setup;
 using DemoApp.Platform.Targets;

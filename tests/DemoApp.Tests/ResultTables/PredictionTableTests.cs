@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using DemoApp.Composition;
+using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Predictions;
 using Xunit;
 

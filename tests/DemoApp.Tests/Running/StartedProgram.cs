@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using DemoApp.Composition.NewLab;
+using DemoApp.Features.LabAdmin.NewLab;
 using DemoApp.Lab.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;

@@ -1,4 +1,4 @@
-using DemoApp.Composition;
+using DemoApp.Commands;
 using DemoApp.EndToEnd.Running;
 using DemoApp.Features.Talk.Setup;
 using Xunit;

@@ -1,4 +1,5 @@
 using DemoApp.Cli;
+using DemoApp.Commands;
 using DemoApp.Composition;
 using DemoApp.EndToEnd.Running;
 using DemoApp.Features.Talk.Setup;
@@ -36,7 +37,7 @@ internal static class OwnSetup
     private static IReadOnlyList<string> ToSettings(string[] args)
     {
         IReadOnlyList<string> settings = [];
-        Commands.RunAsync(args, SettingCatalog.All, start => Task.FromResult(settings = start.Settings), null!).GetAwaiter().GetResult();
+        CommandLine.RunAsync(args, SettingCatalog.All, start => Task.FromResult(settings = start.Settings), null!).GetAwaiter().GetResult();
         return settings;
     }
 }

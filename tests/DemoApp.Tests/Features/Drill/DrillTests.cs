@@ -1,4 +1,4 @@
-using DemoApp.Composition;
+using DemoApp.Commands;
 using DemoApp.Features.Drill;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;

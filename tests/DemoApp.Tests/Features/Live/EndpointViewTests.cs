@@ -1,4 +1,4 @@
-using DemoApp.Features.Live;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Kubernetes.Federation;
 using DemoApp.Tests.Features.Operations;
 using Xunit;

@@ -1,5 +1,4 @@
 using System.Text;
-using DemoApp.Composition;
 using DemoApp.Platform.Edge;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;

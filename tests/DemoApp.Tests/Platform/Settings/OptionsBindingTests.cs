@@ -1,7 +1,6 @@
 using DemoApp.Auth;
 using DemoApp.Auth.Issuer;
 using DemoApp.Features.Audience;
-using DemoApp.Features.Live;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports;

@@ -1,4 +1,4 @@
-using DemoApp.Composition.Telemetry;
+using DemoApp.Features.Monitoring.Telemetry;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;

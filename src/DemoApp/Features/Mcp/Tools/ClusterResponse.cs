@@ -1,4 +1,5 @@
 using System.Globalization;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Live;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using DemoApp.Auth;
-using DemoApp.Composition;
 using DemoApp.Features.Applications;
 using DemoApp.Features.Audience;
 using DemoApp.Features.Live;
@@ -12,6 +11,7 @@ using DemoApp.Features.Predictions;
 using DemoApp.Features.Reports;
 using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Storage;
+using DemoApp.Features.Sites;
 using DemoApp.Features.Strategies;
 using DemoApp.Features.Talk;
 using DemoApp.Kubernetes;

@@ -1,4 +1,4 @@
-using DemoApp.Composition;
+using DemoApp.Commands;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;

@@ -1,0 +1,44 @@
+using System.Security.Cryptography;
+using DemoApp.Lab.Hosting;
+using DemoApp.Platform.Errors;
+using DemoApp.Platform.Settings;
+using Microsoft.AspNetCore.Connections;
+using Microsoft.Extensions.Options;
+
+namespace DemoApp.Commands;
+
+/// <summary>Prints the errors that a user can correct as one line each, without a stack trace. Any other exception is a bug and passes.</summary>
+internal static class StartupErrors
+{
+    /// <returns>The exit code of <paramref name="run"/>, or 1 after an error.</returns>
+    public static async Task<int> ReportAsync(Func<Task<int>> run)
+    {
+        try
+        {
+            return await run();
+        }
+        catch (OperationCanceledException)
+        {
+            // The host was stopped before it listened: by Ctrl-C, or by a lab that cannot start and has set the exit code.
+            return Environment.ExitCode;
+        }
+        catch (Exception e) when (Describe(e) is { } lines)
+        {
+            await Console.Error.WriteLineAsync(QuotedText.Unwrap(string.Join(Environment.NewLine, lines)));
+            return 1;
+        }
+    }
+
+    /// <returns>Null for an error that the user cannot correct.</returns>
+    public static IEnumerable<string>? Describe(Exception error) => error switch
+    {
+        OptionsValidationException invalid => invalid.Failures,
+        LabConfigurationException => [error.Message],
+        InvalidDataException or UnauthorizedAccessException => [SettingsFile.DescribeError(error)],
+        IOException { InnerException: AddressInUseException } => [$"Urls: {error.Message} Stop the other program or set Urls."],
+        // An options constructor makes the passcode, and reflection wraps its exception.
+        _ when error.GetBaseException() is CryptographicException cause =>
+            [$"DemoApp cannot use this system's cryptography: {cause.Message} (on Linux, check OpenSSL and its configuration)."],
+        _ => null,
+    };
+}

@@ -1,0 +1,104 @@
+using DemoApp.Auth;
+using DemoApp.Cli;
+using DemoApp.Cli.Teams;
+using DemoApp.Kubernetes.Tunnels;
+using DemoApp.Platform.Assets;
+using DemoApp.Platform.Edge;
+using DemoApp.Platform.Loopback;
+using Microsoft.Extensions.Options;
+
+namespace DemoApp.Features.Board;
+
+/// <summary><c>demoapp board</c>: a small web server of its own, without a shop or a lab. It is only a client of the teams' labs.</summary>
+internal static class BoardHost
+{
+    private const string ContextSetting = "Clusters:0:Context";
+    private const string KubeconfigSetting = "Clusters:0:Kubeconfig";
+
+    /// <summary>What <c>--port</c> and <c>--context</c> stand for, and the file of that context.</summary>
+    private static readonly string[] Settings = ["Urls", ContextSetting, "Clusters:0:Discover", KubeconfigSetting];
+
+    /// <exception cref="OptionsValidationException">The file or a setting is wrong.</exception>
+    public static async Task RunAsync(StartOptions start, string teamsFile)
+    {
+        List<string> errors = [];
+        var teams = TeamList.Read(teamsFile, errors);
+        ThrowIfAny(errors);
+        await using var app = Build(start, teams, TimeProvider.System);
+        await app.StartAsync();
+        var address = app.Urls.First();
+        System.Console.WriteLine($"""
+            The board of {teams.Count} {(teams.Count == 1 ? "team" : "teams")} is running.
+
+              Board    {address}
+              Sign in  {address}/#token={app.Services.GetRequiredService<PresenterKeys>().LinkToken}
+
+            Only "Start over" needs the sign-in link. Ctrl-C stops the board, and leaves the labs running.
+            """);
+        await app.WaitForShutdownAsync();
+    }
+
+    /// <exception cref="OptionsValidationException">A setting is not the board's, or the address cannot be used.</exception>
+    public static WebApplication Build(StartOptions start, IReadOnlyList<TeamEntry> teams, TimeProvider time)
+    {
+        LoopbackProxyBypass.Install();
+        var builder = WebApplication.CreateBuilder(new WebApplicationOptions
+        {
+            ApplicationName = typeof(BoardHost).Assembly.GetName().Name,
+            Args = ["--hostBuilder:reloadConfigOnChange=false", .. start.Settings],
+            ContentRootPath = start.Folders.Root,
+        });
+        builder.WebHost.UseStaticWebAssets();
+        builder.Configuration.UseDefaultUrl();
+        var flags = new ConfigurationBuilder().AddCommandLine([.. start.Settings]).Build();
+        ThrowIfAny([.. FindErrors(flags, builder.Configuration, start.Room)]);
+
+        builder.Services.AddWebAssets();
+        builder.Services.AddSingleton<LocalHostNames>();
+        builder.Services.AddSingleton(new PresenterKeys(new()));
+        builder.Services.AddSingleton(_ => new HostingCluster(flags[KubeconfigSetting], flags[ContextSetting], time));
+        builder.Services.AddSingleton(services => ActivatorUtilities.CreateInstance<BoardService>(services, teams, time));
+        builder.Services.AddHostedService(services => services.GetRequiredService<BoardService>());
+
+        var app = builder.Build();
+        app.UseSecurityHeaders();
+        app.Use(RefuseOtherHostNames);
+        app.UseVersionedAssets();
+        app.UseRouting();
+        app.MapCompressedAssets();
+        app.MapBoard();
+        return app;
+    }
+
+    private static void ThrowIfAny(List<string> errors)
+    {
+        if (errors.Count > 0)
+        {
+            throw new OptionsValidationException(Options.DefaultName, typeof(BoardHost), errors);
+        }
+    }
+
+    private static IEnumerable<string> FindErrors(IConfiguration flags, IConfiguration configuration, bool isRoom)
+    {
+        var given = flags.AsEnumerable().Where(setting => setting.Value is not null).Select(setting => setting.Key);
+        if (isRoom || given.Except(Settings, StringComparer.OrdinalIgnoreCase).Any())
+        {
+            return ["board takes only --port and one --context. See demoapp help board."];
+        }
+        if (ListenAddresses.Read(configuration).FirstOrDefault(address => !address.IsLocal) is { } open)
+        {
+            return [$"{open.Setting} is {open.Url}, but the board listens only on this machine. Use --port 8080."];
+        }
+        return UrlCheck.FindErrors(configuration);
+    }
+
+    /// <summary>Any website can point its own name at 127.0.0.1. Unlike the demo, the board is never behind a proxy.</summary>
+    private static Task RefuseOtherHostNames(HttpContext http, RequestDelegate next)
+    {
+        if (http.RequestServices.GetRequiredService<LocalHostNames>().IsLocalOrAddress(http.Request))
+        {
+            return next(http);
+        }
+        return TypedResults.Problem("Open the board under localhost.", statusCode: 403, title: "Unknown host name").ExecuteAsync(http);
+    }
+}

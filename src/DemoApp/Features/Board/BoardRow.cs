@@ -1,0 +1,139 @@
+namespace DemoApp.Features.Board;
+
+/// <summary>One team in <c>GET /api/v1/board</c>.</summary>
+internal sealed class BoardRow(string name, Uri console, TeamStatus status, DateTimeOffset now)
+{
+    private static readonly TimeSpan StuckAfter = TimeSpan.FromMinutes(3);
+
+    public string Name => name;
+
+    public Uri Console => console;
+
+    /// <summary>Whether the board's last poll got the team's progress.</summary>
+    public bool Reachable => status.Failure is null;
+
+    /// <summary>Whether the lab is unreachable, although the board has tried it and is not starting it over.</summary>
+    public bool IsGone => status.Failure is { Problem: not LabProblem.Connecting } && !IsStartingOver;
+
+    public bool HasStarted => Progress is { Step: not "connect" };
+
+    /// <summary>The step's title, or why the team is on none. Null if the lab is unreachable.</summary>
+    public string? StepTitle
+    {
+        get
+        {
+            if (IsStartingOver)
+            {
+                return "Starting over";
+            }
+            return Reachable && !HasStarted ? "Not started" : Current?.StepTitle;
+        }
+    }
+
+    public int? ShopStatus => Current?.ShopStatus;
+
+    /// <summary>Null before the team has started, because its lab may have been waiting since yesterday.</summary>
+    public double? SecondsOnStep => HasStarted && TimeOnStep is { } time ? Math.Floor(time.TotalSeconds) : null;
+
+    public bool MayNeedHelp => HasWork && TimeOnStep >= StuckAfter && (HasStarted || AreOthersAhead);
+
+    /// <summary>An outage that a reset has ended is no result to compare.</summary>
+    public bool ShowsOutage => Current?.Outage is { Status: not "abandoned" };
+
+    public LabProblem? Problem => Failure?.Problem;
+
+    /// <summary>The problem in sentences.</summary>
+    public string? Message
+    {
+        get
+        {
+            if (status is not { Failure: { } failure, Progress: { } last })
+            {
+                return Failure?.Message;
+            }
+            var place = HasStarted ? $"at {last.StepTitle}" : "not started";
+            return $"Last seen {FormatClock(PollAge.TotalSeconds)} ago, {place}. {failure.Message}";
+        }
+    }
+
+    /// <summary>The ended drills in words, such as "repaired in 2:05; damaged in 4:10, 2 hints".</summary>
+    public string DrillSummary => string.Join("; ", Progress?.Drills.Select(Describe) ?? []);
+
+    /// <summary>What the team's guide says is still missing.</summary>
+    public string? Feedback => IsStartingOver ? null : Current?.Feedback?.Text;
+
+    /// <summary>The row's problem and results in words, the most urgent first.</summary>
+    public string Note
+    {
+        get
+        {
+            if (!Reachable)
+            {
+                return IsStartingOver ? "Starting over." : Message!;
+            }
+            var ending = Progress?.Outage is { Status: "abandoned" } ? "Start over ended its outage." : null;
+            string?[] sentences = [Message, ending, DrillSummary];
+            return string.Join(' ', sentences.Where(sentence => !string.IsNullOrEmpty(sentence)));
+        }
+    }
+
+    /// <summary>The last progress that was read. It stays while the lab is unreachable, so that the class's result is whole.</summary>
+    public LabProgress? Progress => status.Progress;
+
+    public StartOver? StartOver { get; init; }
+
+    /// <summary>What the test clients got in the team's repaired outage. Null until its report has that.</summary>
+    internal LabWaits? Waits { get; init; }
+
+    /// <summary>Whether the last progress is this team's. A wrong address in teams.json shows another team's twice.</summary>
+    internal bool HasOwnProgress => Progress is { Team: var team } && team.Equals(name, StringComparison.OrdinalIgnoreCase);
+
+    /// <summary><see cref="BoardView"/> sets this, because it has all rows.</summary>
+    internal bool AreOthersAhead { get; set; }
+
+    /// <summary>Whether the team started three minutes ago or earlier. A lab of version 0.13.0 has no times of earlier steps.</summary>
+    internal bool IsUnderWay => Current is { } progress && HasStarted
+        && (TimeOnStep >= StuckAfter || progress.Steps.Skip(1).Sum(step => step.Seconds) >= StuckAfter.TotalSeconds);
+
+    private bool IsStartingOver => StartOver is { Status: StartOverStatus.Running };
+
+    private bool HasWork => Current is { IsWaiting: false } && !IsStartingOver;
+
+    private LabProgress? Current => Reachable ? Progress : null;
+
+    private TimeSpan PollAge => NotNegative(now - status.At);
+
+    /// <summary>The lab's clock and the board's are never compared.</summary>
+    private TimeSpan? TimeOnStep => Current is { } progress ? NotNegative(progress.At - progress.Since) + PollAge : null;
+
+    private LabException? Failure
+    {
+        get
+        {
+            if (Current is { Team: var team } && !HasOwnProgress)
+            {
+                return new(LabProblem.OtherTeam, $"This is the lab of {team}. Check teams.json.");
+            }
+            return status.Failure ?? (status.IsPasscodeRefused ? LabException.WrongPasscode() : null);
+        }
+    }
+
+    /// <summary>A poll can end while the rows are being made, and a clock can be set back.</summary>
+    private static TimeSpan NotNegative(TimeSpan time) => time < TimeSpan.Zero ? TimeSpan.Zero : time;
+
+    private static string Describe(LabDrill drill)
+    {
+        var (outcome, preposition) = drill.Outcome switch
+        {
+            "workedAround" => ("worked around", "in"),
+            "givenUp" => ("given up", "after"),
+            "failed" => ("failed", "after"),
+            var other => (other, "in"),
+        };
+        var time = drill.Seconds is { } seconds ? $" {preposition} {FormatClock(seconds)}" : "";
+        var hints = drill.Hints switch { 0 => "", 1 => ", 1 hint", var count => $", {count} hints" };
+        return outcome + time + hints;
+    }
+
+    private static string FormatClock(double seconds) => $"{(long)seconds / 60}:{(long)seconds % 60:00}";
+}

@@ -1,0 +1,68 @@
+using System.Text.Json.Nodes;
+using DemoApp.Features.Operations.Model;
+using Microsoft.AspNetCore.Http;
+using Xunit;
+
+namespace DemoApp.Tests.Features.Board;
+
+/// <summary>The board's <em>Start over</em> on labs that do not simply comply.</summary>
+public sealed class TeamResetterTests
+{
+    [Fact]
+    [CiTier]
+    public async Task Forget_OnALabThatDropsTheCall_IsTriedAgain_AndEndsOnlyWhenTheLabServes()
+    {
+        var (deletes, probes) = (0, 0);
+        await using var server = await StubServer.StartAsync(http => http.Request.Path.Value switch
+        {
+            "/api/v1/lab" => Results.StatusCode(++deletes == 1 ? 502 : 202).ExecuteAsync(http),
+            "/readyz" => AnswerAsync(http, Results.StatusCode(++probes == 1 ? 503 : 200)),
+            _ => http.Response.WriteAsync(StubServer.Progress),
+        });
+
+        var outcome = await StartOverAsync(server, forget: true, "succeeded");
+
+        Assert.Equal(("It is a new lab.", 2, 2), ($"{outcome["message"]}", deletes, probes));
+    }
+
+    [Fact]
+    public async Task Forget_OnALabThatRefuses_FailsAtOnce_WithItsReason()
+    {
+        await using var server = await StubServer.StartAsync(http => AnswerAsync(http, Results.Problem("Do it by hand.", statusCode: 422)));
+
+        var outcome = await StartOverAsync(server, forget: true, "failed");
+
+        Assert.Equal("No new lab is confirmed. Do it by hand.", $"{outcome["message"]}");
+        Assert.Single(server.Requests, sent => sent.Path == "/api/v1/lab");
+    }
+
+    [Fact]
+    public async Task Reset_ThatNeedsAConfirmation_SaysWhereToGiveIt()
+    {
+        var refusal = OperationRefusal.Unconfirmed([new("Database full", "demo-clustera", "It is full.", "delete them")], typed: null)!;
+        var problem = Results.Problem(
+            refusal.Detail, statusCode: refusal.Status, title: refusal.Title,
+            extensions: new Dictionary<string, object?> { ["confirm"] = refusal.Confirm });
+        await using var server = await StubServer.StartAsync(http => AnswerAsync(http, problem));
+
+        var outcome = await StartOverAsync(server, forget: false, "failed");
+
+        Assert.Equal(
+            "No reset is confirmed. Database full: the reset would delete data of the team. Confirm that with Start over in the team's "
+            + "console, or choose Forget everything here.", $"{outcome["message"]}");
+    }
+
+    private static async Task<JsonNode> StartOverAsync(StubServer server, bool forget, string status)
+    {
+        await using var board = await RunningBoard.StartAsync([new() { Name = "team-1", Address = server.Address, Passcode = "passcode" }]);
+        await board.StartOverAsync(board.Token, ["team-1"], forget);
+        return (await board.WaitForAsync(status, team => team["startOver"]?["status"]))[0]!["startOver"]!;
+    }
+
+    /// <summary>The header tells a lab's response from a proxy's.</summary>
+    private static Task AnswerAsync(HttpContext http, IResult result)
+    {
+        http.Response.Headers["X-DemoApp"] = "1";
+        return result.ExecuteAsync(http);
+    }
+}
