@@ -14,7 +14,6 @@ using DemoApp.Features.Monitoring.Telemetry;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Api;
 using DemoApp.Features.Reports;
-using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Reports.Storage;
 using DemoApp.Features.Shop;
 using DemoApp.Features.Stage;

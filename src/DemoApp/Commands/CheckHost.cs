@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text;
 using DemoApp.Cli;
+using DemoApp.Composition;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Sites;
@@ -108,7 +109,8 @@ internal static class CheckHost
         _ => "An API server, a sign-in or a database hangs. Run kubectl get rec with each context, and then try again.",
     };
 
-    private static IEnumerable<SetupCheck> FindIgnored(IConfiguration configuration) => IgnoredVariables.Describe(configuration)
+    private static IEnumerable<SetupCheck> FindIgnored(IConfiguration configuration) => IgnoredVariables
+        .Describe(configuration, SettingCatalog.All)
         .Select(note => new SetupCheck(null, "settings", CheckStatus.Warn, "A setting is ignored.", note));
 
     private static async Task<SetupReport> ObserveAsync(IServiceProvider services, Action<SetupCheck> onChecked)

@@ -1,5 +1,6 @@
 using DemoApp.Auth;
 using DemoApp.Cli;
+using DemoApp.Composition;
 using DemoApp.Features.Drill;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Sites;
@@ -94,7 +95,7 @@ internal sealed record StartBanner(string Address, Target Target)
             MissingSettingsFile = File.Exists(start.Folders.Settings) ? null : start.Folders.Settings,
             Notes =
             [
-                .. IgnoredVariables.Describe(app.Configuration),
+                .. IgnoredVariables.Describe(app.Configuration, SettingCatalog.All),
                 .. services.GetServices<SettingNote>().Select(note => note.Text),
             ],
         };

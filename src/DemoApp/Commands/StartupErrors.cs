@@ -41,4 +41,22 @@ internal static class StartupErrors
             [$"DemoApp cannot use this system's cryptography: {cause.Message} (on Linux, check OpenSSL and its configuration)."],
         _ => null,
     };
+
+    /// <summary>Runs and disposes the application. If the lab has stopped it, the reason follows the log as the last line.</summary>
+    public static async Task RunToExitAsync(this WebApplication app, Func<Task> run)
+    {
+        var failure = app.Services.GetService<LabFailure>();
+        try
+        {
+            await run();
+        }
+        finally
+        {
+            await app.DisposeAsync();
+            if (failure?.Reason is { } reason)
+            {
+                await Console.Error.WriteLineAsync($"DemoApp has stopped, because its lab cannot run: {reason.ReplaceLineEndings(" ")}");
+            }
+        }
+    }
 }

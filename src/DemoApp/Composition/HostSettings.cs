@@ -66,7 +66,7 @@ internal static class HostSettings
     private static void RefuseUnknownSettings(IConfiguration configuration)
     {
         ThrowIfAny([.. SettingsFile.GetPaths(configuration).SelectMany(path => SettingsFile.FindErrors(path, SettingCatalog.All))]);
-        ThrowIfAny([.. IgnoredVariables.FindResetErrors(configuration)]);
+        ThrowIfAny([.. IgnoredVariables.FindResetErrors(configuration, SettingCatalog.All)]);
     }
 
     private static void ThrowIfAny(string[] errors)

@@ -9,11 +9,13 @@ using DemoApp.Features.Monitoring.Probes;
 using DemoApp.Features.Monitoring.Telemetry;
 using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Shop;
 using DemoApp.Features.Shop.Answers;
 using DemoApp.Features.Sites;
 using DemoApp.Features.Stage;
 using DemoApp.Kubernetes;
+using DemoApp.Platform;
 using DemoApp.Platform.Edge;
 using DemoApp.Platform.Errors;
 using DemoApp.Platform.Files;
@@ -28,6 +30,12 @@ namespace DemoApp.Composition;
 internal static class HostingServices
 {
     private static readonly TimeSpan StopPatience = TimeSpan.FromSeconds(5);
+
+    public static void AddClock(this IServiceCollection services)
+    {
+        var clock = new MonotonicClock(TimeProvider.System);
+        services.AddSingleton(clock).AddSingleton<TimeProvider>(clock).AddHostedService<ClockSynchronizer>();
+    }
 
     public static IServiceCollection AddHosting(this IServiceCollection services)
     {

@@ -1,10 +1,11 @@
 using DemoApp.Auth;
-using DemoApp.Features.Diagnosis;
 using DemoApp.Features.LabAdmin.Kubectl;
 using DemoApp.Features.LabAdmin.NewLab;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports;
+using DemoApp.Features.Reports.Storage;
 using DemoApp.Features.Shop;
+using DemoApp.Features.Workshop;
 using DemoApp.Lab.Hosting;
 using DemoApp.Platform.Files;
 using DemoApp.Platform.Settings;
@@ -34,10 +35,10 @@ internal static class LabClusters
             builder.Services.Remove(service);
             builder.Services.Insert(0, service);
         }
-        builder.Services.AddSingleton<IsLabStarting>(services => services.GetRequiredService<LabControl>().IsStarting);
+        builder.Services.AddSingleton(services => ReadStatus(services.GetRequiredService<LabControl>()));
         builder.AddKubectlProxy();
         builder.Services.AddHostedService<ShopLogFollower>();
-        builder.Services.AddHostedService<ProgressFollower>();
+        builder.Services.AddSingleton<ITeamLab, TeamWrites>().AddHostedService<ProgressFollower>().AddHostedService<TeamFigures>();
         if (lab.HasOwnApis)
         {
             builder.Services.AddSingleton<KeyRepair>().AddSingleton<IResettableLab, ResettableLab>();
@@ -74,21 +75,5 @@ internal static class LabClusters
         }
     }
 
-    /// <summary>Runs and disposes the application. If the lab has stopped it, the reason follows the log as the last line.</summary>
-    public static async Task RunToExitAsync(this WebApplication app, Func<Task> run)
-    {
-        var failure = app.Services.GetService<LabFailure>();
-        try
-        {
-            await run();
-        }
-        finally
-        {
-            await app.DisposeAsync();
-            if (failure?.Reason is { } reason)
-            {
-                await Console.Error.WriteLineAsync($"DemoApp has stopped, because its lab cannot run: {reason.ReplaceLineEndings(" ")}");
-            }
-        }
-    }
+    private static LabStatus ReadStatus(LabControl lab) => new(lab.Ready, lab.IsStarting, () => lab.IsDatabaseRecovering);
 }

@@ -7,7 +7,7 @@ using DemoApp.Lab.Hosting;
 namespace DemoApp.Composition;
 
 /// <summary>Collects what a team writes to its lab, and finds the lab's own objects that it has deleted. It has one reader.</summary>
-internal sealed class TeamWrites(LabControl lab)
+internal sealed class TeamWrites(LabControl lab) : ITeamLab
 {
     private const int MaxWrites = 1000;
 
@@ -20,16 +20,17 @@ internal sealed class TeamWrites(LabControl lab)
     private DateTimeOffset? nextSurvey = DateTimeOffset.MinValue;
     private LostObject? lost;
 
-    public void Add(ClientWrite write)
+    public long KubectlCalls => lab.KubectlCalls;
+
+    public void RecordWrites() => lab.Written += write =>
     {
         if (write.UserAgent != ApiConnection.UserAgent)
         {
             writes.Writer.TryWrite(write);
         }
-    }
+    };
 
-    /// <summary>Returns the writes since the last call.</summary>
-    public List<ClusterWrite> Take()
+    public List<ClusterWrite> TakeWrites()
     {
         List<ClusterWrite> taken = [];
         while (writes.Reader.TryRead(out var write))

@@ -121,10 +121,10 @@ public sealed class WhoMayReachWhomTests
     }
 
     [Fact]
-    public void Application_NamesTheLabOnlyInComposition()
+    public void Application_NamesTheLabOnlyWhereItStartsOrAdministersIt()
     {
         var naming = Types.InAssembly(Application).That().HaveDependencyOnAny("DemoApp.Lab").GetTypes().Select(t => t.FullName!).ToArray();
-        Assert.All(naming, name => Assert.StartsWith("DemoApp.Composition.", name, StringComparison.Ordinal), throwIfEmpty: true);
+        Assert.All(naming, name => Assert.Matches(@"^DemoApp\.(Commands|Composition|Features\.LabAdmin)\.", name), throwIfEmpty: true);
     }
 
     private static string FindRoot()

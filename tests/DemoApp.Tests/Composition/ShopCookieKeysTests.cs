@@ -61,11 +61,11 @@ public sealed class ShopCookieKeysTests : IDisposable
     [Fact]
     public void File_ThatIsEmpty_IsNoKey_AndIsLeftUnchanged()
     {
-        var path = Path.Combine(folder.FullName, ShopCookieKeys.FileName);
+        var path = Path.Combine(folder.FullName, CookieSecretFile.Name);
         File.WriteAllText(path, "");
 
         Assert.NotEqual(
-            ShopCookieKeys.ReadOrCreateSecret(path, NullLogger.Instance), ShopCookieKeys.ReadOrCreateSecret(path, NullLogger.Instance));
+            CookieSecretFile.ReadOrCreate(path, NullLogger.Instance), CookieSecretFile.ReadOrCreate(path, NullLogger.Instance));
         Assert.Empty(File.ReadAllBytes(path));
     }
 

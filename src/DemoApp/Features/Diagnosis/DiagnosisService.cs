@@ -1,5 +1,6 @@
 using DemoApp.Kubernetes;
 using DemoApp.Platform.Background;
+using DemoApp.Platform.Targets;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Diagnosis;
@@ -10,7 +11,7 @@ internal delegate DateTimeOffset? FindUnhealedBreak(string cluster);
 /// <summary>Keeps each cluster's diagnosis current, whoever breaks the cluster.</summary>
 internal sealed class DiagnosisService(
     ClusterWatchers clusters, TestdbMonitor testdb, TestdbSites sites, FindUnhealedBreak findBreak, TimeProvider time,
-    ILogger<DiagnosisService>? logger = null, IsLabStarting? isLabStarting = null, IHostApplicationLifetime? lifetime = null)
+    ILogger<DiagnosisService>? logger = null, LabStatus? lab = null, IHostApplicationLifetime? lifetime = null)
     : IHostedService
 {
     private readonly ErrorBoundary boundary = new(logger);
@@ -76,7 +77,7 @@ internal sealed class DiagnosisService(
         }
 
         var previous = diagnoses.GetValueOrDefault(cluster.Name);
-        var isStarting = isLabStarting?.Invoke(cluster.Name) == true;
+        var isStarting = lab?.IsStarting(cluster.Name) == true;
         var start = LabStart.Next(previous?.Start, facts, isStarting, hasStoredIncident: stored?.OpenIncident is not null, now);
         var next = ClusterDiagnosis.Next(previous, facts, now, start);
         next = next with { History = next.History.Next(cluster, next, NetworkFaults.IsLinkFaulty(cluster, all)) };

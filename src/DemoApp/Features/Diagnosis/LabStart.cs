@@ -1,8 +1,5 @@
 namespace DemoApp.Features.Diagnosis;
 
-/// <summary>Returns whether the lab has yet to bring the cluster up. Real clusters have no such function.</summary>
-internal delegate bool IsLabStarting(string cluster);
-
 /// <summary>
 /// Decides whether a cluster of the lab is only starting. The start is over once the lab is ready and DemoApp has seen the result, or as
 /// soon as an outage turns out to go on. It never begins again.

@@ -3,9 +3,9 @@ using DemoApp.Features.Operations.Kinds.Federations;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Federation;
-using DemoApp.Lab.Hosting;
 using DemoApp.Platform;
 using DemoApp.Platform.Background;
+using DemoApp.Platform.Targets;
 using DemoApp.Redis;
 using DemoApp.Redis.Probing;
 
@@ -18,7 +18,7 @@ namespace DemoApp.Features.Sites;
 /// <param name="lab">Null on real clusters.</param>
 internal sealed partial class ClusterFollower(
     ClusterWatchers clusters, TestdbSites sites, EndpointProbes probes, TestdbOptions options, HiddenStory hidden,
-    IHostApplicationLifetime lifetime, TimeProvider time, ILogger<ClusterFollower> logger, LabControl? lab = null) : IHostedService
+    IHostApplicationLifetime lifetime, TimeProvider time, ILogger<ClusterFollower> logger, LabStatus? lab = null) : IHostedService
 {
     /// <summary>The lab cannot start while its disk is full, and requests must not wait for ever.</summary>
     private static readonly TimeSpan LabTimeout = TimeSpan.FromSeconds(60);

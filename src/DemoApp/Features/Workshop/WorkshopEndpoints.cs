@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace DemoApp.Features.Workshop;
 
-/// <summary>The API of a team's progress. Composition/ProgressFollower.cs keeps that current.</summary>
+/// <summary>The API of a team's progress. <see cref="ProgressFollower"/> keeps that current.</summary>
 internal static class WorkshopEndpoints
 {
     public static void AddWorkshop(this IServiceCollection services, IConfiguration configuration)

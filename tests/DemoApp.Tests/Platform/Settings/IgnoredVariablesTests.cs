@@ -1,3 +1,4 @@
+using DemoApp.Composition;
 using DemoApp.Platform.Settings;
 using DemoApp.Platform.Targets;
 using Microsoft.Extensions.Configuration;
@@ -13,7 +14,8 @@ public sealed class IgnoredVariablesTests
     [InlineData("Clusters__1__Kubeconfg", " Did you mean Clusters__1__Kubeconfig?")]
     [InlineData("Lab__Weather", "")]
     public void Variable_ThatResemblesASetting_IsNamed(string name, string advice) => Assert.Equal(
-        [$"The environment variable {name} is not a setting, and has no effect.{advice}"], IgnoredVariables.Describe(Set(name)));
+        [$"The environment variable {name} is not a setting, and has no effect.{advice}"],
+        IgnoredVariables.Describe(Set(name), SettingCatalog.All));
 
     [Theory]
     [InlineData("TESTDB__DEADLINE")]
@@ -22,7 +24,8 @@ public sealed class IgnoredVariablesTests
     [InlineData("Lab:_comment")]
     [InlineData("TESTDB_PORT")]
     [InlineData("URL")]
-    public void Variable_ThatIsKnownOrAnotherProgramsOwn_IsNotNamed(string name) => Assert.Empty(IgnoredVariables.Describe(Set(name)));
+    public void Variable_ThatIsKnownOrAnotherProgramsOwn_IsNotNamed(string name) =>
+        Assert.Empty(IgnoredVariables.Describe(Set(name), SettingCatalog.All));
 
     [Fact]
     public void Variable_OfAnotherProgramsClusters_NamesNoTarget() => Assert.True(Target.Bind(Set("Clusters__Region")).IsLab);
@@ -32,7 +35,7 @@ public sealed class IgnoredVariablesTests
     [InlineData(0, "Lab__DataDirectroy")]
     [InlineData(0, "Lab__DataDirectory", "Lab__Reset", "Report__Title")]
     public void Reset_IsRefused_OnlyBesideAnUnknownVariableOfTheLab(int errors, params string[] names) =>
-        Assert.Equal(errors, IgnoredVariables.FindResetErrors(Set(names)).Count());
+        Assert.Equal(errors, IgnoredVariables.FindResetErrors(Set(names), SettingCatalog.All).Count());
 
     private static IConfigurationRoot Set(params string[] names) => new ConfigurationBuilder()
         .AddInMemoryCollection(names.ToDictionary(name => name.Replace("__", ":", StringComparison.Ordinal), string? (_) => "true"))

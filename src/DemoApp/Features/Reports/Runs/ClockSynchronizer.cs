@@ -21,12 +21,3 @@ internal sealed class ClockSynchronizer(
         }
     }
 }
-
-internal static class ClockServices
-{
-    public static void AddClock(this IServiceCollection services)
-    {
-        var clock = new MonotonicClock(TimeProvider.System);
-        services.AddSingleton(clock).AddSingleton<TimeProvider>(clock).AddHostedService<ClockSynchronizer>();
-    }
-}

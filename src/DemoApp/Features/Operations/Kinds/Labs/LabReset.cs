@@ -22,17 +22,13 @@ internal static class LabReset
 
     private const string LargestObjectsDecision = "lab/largest-objects";
 
-    /// <returns>Null on real clusters, and in a lab on real control planes.</returns>
-    public static IResettableLab? Find(ObservedStates states) =>
-        states.CreateContext(states.Current.Clusters[0].Name).Find<IResettableLab>();
-
     public static bool IsPartOf(Operation operation) =>
         operation.Steps is [.., { Id: { } id }] && id == $"{operation.Clusters[0]}/{StepId}";
 
     /// <returns>Null unless the lab can be restored.</returns>
     public static async Task<LabInventory?> InspectAsync(ObservedStates states, CancellationToken ct)
     {
-        if (Find(states) is not { IsStarted: true } lab)
+        if (states.Lab is not { IsStarted: true } lab)
         {
             return null;
         }

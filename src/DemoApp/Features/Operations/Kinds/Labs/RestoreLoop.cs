@@ -42,7 +42,7 @@ internal sealed class RestoreLoop(ObservedStates states, OperationOptions option
         while (true)
         {
             // Somebody else's write from here on outdates this pass and its round.
-            var outdated = LabReset.Find(states)?.NextOutsideWrite ?? CancellationToken.None;
+            var outdated = states.Lab?.NextOutsideWrite ?? CancellationToken.None;
 
             // One round always runs, because the drift does not show all that the steps remove, such as a fault that is not injected.
             var isRoundDue = rounds == 0 || FindDrift() is not null;

@@ -1,28 +1,21 @@
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Drill;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Reports.Figures;
-using DemoApp.Features.Reports.Model;
-using DemoApp.Features.Reports.Runs;
-using DemoApp.Features.Reports.Storage;
 using DemoApp.Features.Shop.Writes;
-using DemoApp.Features.Workshop;
 using DemoApp.Kubernetes;
-using DemoApp.Lab.Hosting;
 using DemoApp.Platform.Background;
+using DemoApp.Platform.Targets;
 using DemoApp.Redis;
 
-namespace DemoApp.Composition;
+namespace DemoApp.Features.Workshop;
 
-/// <summary>Tells a team's progress what the diagnosis, the lab, the shop, the drills and the reports show.</summary>
+/// <summary>Tells a team's progress what the diagnosis, the lab, the shop and the drills show.</summary>
 internal sealed class ProgressFollower(
     ProgressStore progress, ObservedStates states, DrillStore drillStore, DrillService drills, AttendeeWrites writes, TestdbSites sites,
-    RunBook runs, ReportShelf reports, LabControl lab, TimeProvider time, ILogger<ProgressFollower> logger)
-    : LoopService(time, logger)
+    ITeamLab lab, LabStatus status, TimeProvider time, ILogger<ProgressFollower> logger) : LoopService(time, logger)
 {
-    private static readonly TimeSpan StepInterval = TimeSpan.FromMilliseconds(500), FiguresInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
 
-    private readonly TeamWrites teamWrites = new(lab);
     private (long KubectlCalls, long CartChanges) counted;
 
     public override Task StartAsync(CancellationToken cancellationToken)
@@ -34,33 +27,16 @@ internal sealed class ProgressFollower(
             return Task.CompletedTask;
         }
 
-        lab.Written += teamWrites.Add;
+        lab.RecordWrites();
         return base.StartAsync(cancellationToken);
     }
 
-    protected override Task RunAsync(CancellationToken stoppingToken) => Task.WhenAll(
-        RunLoopAsync("the steps", ct => RepeatAsync(StepInterval, ObserveAsync, ct), stoppingToken),
-        RunLoopAsync("the figures", ct => RepeatAsync(FiguresInterval, MeasureAsync, ct), stoppingToken));
-
-    private static OutageFigures ReadFigures(Report report, OutageRecord outage)
+    protected override async Task RunAsync(CancellationToken stoppingToken)
     {
-        var began = outage.BeganAt.ToUnixTimeMilliseconds() / 1000.0;
-        var bands =
-            from site in report.Bands ?? []
-            where site.Site == outage.Cluster
-            from span in site.Shop
-            where span.To > began
-            select new OutageBand(span.State, Math.Round(Math.Max(0, span.From - began), 1), Math.Round(span.To - began, 1));
-        var downtime = report.Sites.Where(site => site.Site == outage.Cluster).Max(site => ReportFigures.Downtime(report, site));
-        return new(report.Id, downtime, [.. bands]);
-    }
-
-    private async Task RepeatAsync(TimeSpan interval, Func<CancellationToken, Task> work, CancellationToken ct)
-    {
-        using var timer = new PeriodicTimer(interval, Time);
-        while (await timer.WaitForNextTickAsync(ct))
+        using var timer = new PeriodicTimer(Interval, Time);
+        while (await timer.WaitForNextTickAsync(stoppingToken))
         {
-            await work(ct);
+            await ObserveAsync(stoppingToken);
         }
     }
 
@@ -84,9 +60,9 @@ internal sealed class ProgressFollower(
             HasKey = hasKey,
             Labels = labels,
             // They are taken after the state was read, so that the write that ends a step is never an attempt at the next.
-            Writes = teamWrites.Take(),
-            Lost = teamWrites.FindLost(world.Now),
-            IsDatabaseRecovering = lab.IsDatabaseRecovering,
+            Writes = lab.TakeWrites(),
+            Lost = lab.FindLost(world.Now),
+            IsDatabaseRecovering = status.IsDatabaseRecovering(),
         };
         progress.Update(record => ProgressRules.Next(record, facts));
         counted = counts;
@@ -109,23 +85,5 @@ internal sealed class ProgressFollower(
         {
             return null;
         }
-    }
-
-    private async Task MeasureAsync(CancellationToken ct)
-    {
-        if (progress.Record is not { Outage: { IsMeasured: false } outage } before)
-        {
-            return;
-        }
-
-        var isRunning = outage.Status == TeamOutageStatus.Running;
-        var id = (isRunning ? runs.Current?.Run.Id : null) ?? outage.Figures?.Report;
-        // A drill that begins at once becomes a part of the outage's run.
-        var report = id is null || before.IsDrilling ? null : await reports.FindAsync(id, ct);
-        var figures = report is null ? outage.Figures : ReadFigures(report, outage);
-        var isMeasured = !isRunning && report is not { Status: "running" };
-        progress.Update(record => record.Outage?.BeganAt == outage.BeganAt
-            ? record with { Outage = record.Outage with { Figures = figures, IsMeasured = isMeasured } }
-            : record);
     }
 }
