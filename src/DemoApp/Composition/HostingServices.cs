@@ -56,7 +56,6 @@ internal static class HostingServices
         // The lab's database has been the shop's from its first start, so there a reset repairs a key that somebody has overwritten.
         services.AddOptions<TestdbOptions>().Configure<Target>((options, target) => options.FixedKeys = target.IsLab ? [] : ShopKeys.Fixed);
         services.AddHostedService<RefreshFollower>();
-        services.AddHostedService<PredictionFollower>();
         services.AddSingleton(Room);
         services.AddSingleton(Sessions);
         services.AddCookieProtection();

@@ -1,5 +1,7 @@
 namespace DemoApp.Features.Predictions;
 
+internal enum AnswerOutcome { Counted, Closed, Full }
+
 /// <summary>
 /// Holds each attendee's last answer to one question, in memory, because testdb is down. Replicas merge their stores, and the later answer
 /// wins. So an answer outlives the replica that took it.
@@ -14,6 +16,7 @@ internal sealed class AnswerStore(Question question, DateTimeOffset openedAt)
     private readonly Dictionary<string, Choice> choices = [];
     private readonly Dictionary<string, int> counts = question.Answers.ToDictionary(answer => answer.Id, _ => 0);
     private AnswerShare? cachedShare;
+    private bool isClosed;
 
     public DateTimeOffset OpenedAt => openedAt;
 
@@ -42,15 +45,28 @@ internal sealed class AnswerStore(Question question, DateTimeOffset openedAt)
         }
     }
 
-    /// <param name="attendee">The attendee's key.</param>
-    /// <returns>False if the store has no room for another attendee.</returns>
-    public bool TryAdd(string attendee, Answer answer, DateTimeOffset at)
+    /// <summary>Refuses further answers, so that a later count has all that were accepted. Other replicas' answers still merge.</summary>
+    public void Close()
     {
         lock (gate)
         {
+            isClosed = true;
+        }
+    }
+
+    /// <param name="attendee">The attendee's key.</param>
+    public AnswerOutcome Add(string attendee, Answer answer, DateTimeOffset at)
+    {
+        lock (gate)
+        {
+            if (isClosed)
+            {
+                return AnswerOutcome.Closed;
+            }
+
             // It must replace the attendee's earlier answer, even if that has come from a replica whose clock is ahead.
             var milliseconds = Math.Max((long)(at - openedAt).TotalMilliseconds, choices.GetValueOrDefault(attendee).Milliseconds + 1);
-            return TrySetLocked(attendee, new(answer.Id, milliseconds));
+            return TrySetLocked(attendee, new(answer.Id, milliseconds)) ? AnswerOutcome.Counted : AnswerOutcome.Full;
         }
     }
 
@@ -59,7 +75,7 @@ internal sealed class AnswerStore(Question question, DateTimeOffset openedAt)
     {
         lock (gate)
         {
-            if (!choices.ContainsKey(attendee))
+            if (!isClosed && !choices.ContainsKey(attendee))
             {
                 TrySetLocked(attendee, new(answer.Id, Milliseconds: 0));
             }

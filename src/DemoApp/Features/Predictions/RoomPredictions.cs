@@ -1,23 +1,20 @@
 namespace DemoApp.Features.Predictions;
 
 /// <summary>
-/// The questions that the room is asked now, with the answers to the latest. Composition/PredictionFollower.cs takes them from the talk or
-/// from the team's progress. Reading never waits, so a fail page can use it.
+/// The questions that the room is asked now, and their answers. A talk and a team each decide their own, and show them here. Reading never
+/// waits, so a fail page can use it.
 /// </summary>
 internal sealed class RoomPredictions(TimeProvider time)
 {
-    /// <summary>The answers that other replicas have taken arrive within their heartbeat.</summary>
-    private static readonly TimeSpan CountingTime = TimeSpan.FromSeconds(4);
-
     /// <summary>After this time, phones and the stage go back to what they show without a question.</summary>
     private static readonly TimeSpan ResultTime = TimeSpan.FromSeconds(90);
 
-    private volatile Round round = new([], null);
+    private readonly Lock gate = new();
+    private volatile Round talk = new([], []), team = new([], []);
+    private AnswerShare[] merged = [];
 
-    public ImmutableArray<Prediction> Current => round.Asked;
-
-    /// <summary>The answers to the latest question. Null until one is asked.</summary>
-    public AnswerStore? Answers => round.Answers;
+    /// <summary>A team's questions come before those of a talk that it has finished.</summary>
+    public ImmutableArray<Prediction> Current => team.Asked is [_, ..] asked ? asked : talk.Asked;
 
     /// <summary>The question that phones and the stage show now, or null.</summary>
     public Prediction? Shown => Current is [.., var last] && IsRecent(last) ? last : null;
@@ -28,30 +25,43 @@ internal sealed class RoomPredictions(TimeProvider time)
     public static string VersionOf(Prediction prediction) =>
         $"{prediction.OpenedAt.ToUnixTimeMilliseconds()}-{(int)prediction.State}-{prediction.Answered}";
 
-    /// <summary>Keeps the answers if no question is left, because a drill hides a team's only for a while.</summary>
-    public void Show(ImmutableArray<Prediction> asked)
+    public void ShowTalk(ImmutableArray<Prediction> asked)
     {
-        // Anyone with kubectl can edit a story's record.
-        asked = asked.RemoveAll(prediction => Question.Find(prediction.Id) is null);
-        var answers = asked is [.., var last] ? FindAnswers(last) ?? new(Question.Find(last.Id)!, last.OpenedAt) : Answers;
-        round = new(asked, answers);
+        lock (gate)
+        {
+            talk = NextRoundLocked(talk, asked);
+        }
     }
 
-    public AnswerStore? FindAnswers(Prediction prediction) => Answers is { } store && store.OpenedAt == prediction.OpenedAt ? store : null;
-
-    /// <summary>Adds the counts to a question that has closed. They are final after <see cref="CountingTime"/>.</summary>
-    public Prediction AddCounts(Prediction prediction)
+    public void ShowTeam(ImmutableArray<Prediction> asked)
     {
-        var isFinal = prediction.Counts is not null && time.GetUtcNow() - prediction.ClosedAt > CountingTime;
-        if (prediction.State == PredictionState.Open || isFinal)
+        lock (gate)
         {
-            return prediction;
+            team = NextRoundLocked(team, asked);
         }
+    }
 
-        var counted = prediction with { Counts = FindAnswers(prediction)?.Counts ?? [] };
-        // A process that has just started knows fewer answers than the record has.
-        var isNews = counted.Answered >= prediction.Answered && !HasSameCounts(counted, prediction);
-        return isNews ? counted : prediction;
+    public AnswerStore? FindAnswers(Prediction prediction) =>
+        team.Answers.Concat(talk.Answers).FirstOrDefault(store => store.OpenedAt == prediction.OpenedAt);
+
+    /// <summary>Adds all that the other replicas have published, also to a question that this one only learns of later.</summary>
+    public void Merge(AnswerShare[] published)
+    {
+        lock (gate)
+        {
+            foreach (var store in talk.Answers)
+            {
+                Array.ForEach([.. published.Except(merged)], store.Merge);
+            }
+            merged = published;
+        }
+    }
+
+    /// <summary>Closes and counts the answers to each question that is no longer open. Returns the stored array if it is equal.</summary>
+    public ImmutableArray<Prediction> AddCounts(ImmutableArray<Prediction> asked, ImmutableArray<Prediction> stored)
+    {
+        ImmutableArray<Prediction> counted = [.. asked.Select(AddCounts)];
+        return counted.SequenceEqual(stored) ? stored : counted;
     }
 
     public ImmutableArray<PredictionView> Describe(ImmutableArray<Prediction> asked) =>
@@ -65,7 +75,37 @@ internal sealed class RoomPredictions(TimeProvider time)
     private static bool HasSameCounts(Prediction counted, Prediction stored) =>
         stored.Counts is { } known && counted.Counts!.All(count => known.GetValueOrDefault(count.Key) == count.Value);
 
+    private Prediction AddCounts(Prediction prediction)
+    {
+        if (prediction.State == PredictionState.Open)
+        {
+            return prediction;
+        }
+
+        var answers = FindAnswers(prediction);
+        answers?.Close();
+        var counted = prediction with { Counts = answers?.Counts ?? [] };
+        // A process that has just started knows fewer answers than the record has.
+        var isNews = counted.Answered >= prediction.Answered && !HasSameCounts(counted, prediction);
+        return isNews ? counted : prediction;
+    }
+
+    private Round NextRoundLocked(Round last, ImmutableArray<Prediction> asked)
+    {
+        // Anyone with kubectl can edit a story's record.
+        asked = asked.RemoveAll(prediction => Question.Find(prediction.Id) is null);
+        // A drill hides a team's questions only for a while, so their answers stay.
+        return new(asked, asked is [] ? last.Answers : [.. asked.Select(prediction => FindAnswers(prediction) ?? OpenLocked(prediction))]);
+    }
+
+    private AnswerStore OpenLocked(Prediction prediction)
+    {
+        var store = new AnswerStore(Question.Find(prediction.Id)!, prediction.OpenedAt);
+        Array.ForEach(merged, store.Merge);
+        return store;
+    }
+
     private bool IsRecent(Prediction prediction) => prediction.EndedAt is not { } end || time.GetUtcNow() - end < ResultTime;
 
-    private sealed record Round(ImmutableArray<Prediction> Asked, AnswerStore? Answers);
+    private sealed record Round(ImmutableArray<Prediction> Asked, ImmutableArray<AnswerStore> Answers);
 }

@@ -1,3 +1,4 @@
+using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Talk.Api;
 using DemoApp.Features.Talk.Lessons;
 using DemoApp.Features.Talk.Setup;
@@ -13,6 +14,8 @@ internal static class TalkServices
         services.AddSingleton<SetupChecker>();
         services.AddSingleton<StoryRunner>();
         services.AddSingleton<StoryMailbox>();
+        services.AddSingleton<PredictionObserver>();
+        services.AddSingleton<StoryQuestions>().AddHostedService(provider => provider.GetRequiredService<StoryQuestions>());
         services.AddSingleton<LessonRunner>();
         services.AddSingleton<ILessonMeter, TMeter>();
     }

@@ -12,7 +12,8 @@ namespace DemoApp.Features.Workshop;
 /// <summary>Tells a team's progress what the diagnosis, the lab, the shop and the drills show.</summary>
 internal sealed class ProgressFollower(
     ProgressStore progress, ObservedStates states, DrillStore drillStore, DrillService drills, AttendeeWrites writes, TestdbSites sites,
-    ITeamLab lab, LabStatus status, TimeProvider time, ILogger<ProgressFollower> logger) : LoopService(time, logger)
+    TeamQuestions questions, ITeamLab lab, LabStatus status, TimeProvider time, ILogger<ProgressFollower> logger)
+    : LoopService(time, logger)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
 
@@ -28,6 +29,7 @@ internal sealed class ProgressFollower(
         }
 
         lab.RecordWrites();
+        questions.Follow(states.Current);
         return base.StartAsync(cancellationToken);
     }
 
@@ -65,6 +67,7 @@ internal sealed class ProgressFollower(
             IsDatabaseRecovering = status.IsDatabaseRecovering(),
         };
         progress.Update(record => ProgressRules.Next(record, facts));
+        questions.Follow(world);
         counted = counts;
     }
 

@@ -12,6 +12,7 @@ internal static class WorkshopEndpoints
     public static void AddWorkshop(this IServiceCollection services, IConfiguration configuration)
     {
         WorkshopOptions.AddTo(services, configuration);
+        services.AddSingleton<TeamQuestions>();
         services.AddSingleton(provider =>
         {
             var options = provider.GetRequiredService<WorkshopOptions>();

@@ -22,7 +22,7 @@ public sealed class AnswerStoreTests
             for (var second = 1; second <= 60; second++)
             {
                 var (replica, attendee, answer) = (replicas[random.Next(3)], $"{random.Next(12)}", Question.Pods.Answers[random.Next(3)]);
-                replica.TryAdd(attendee, answer, Opened.AddSeconds(second));
+                replica.Add(attendee, answer, Opened.AddSeconds(second));
                 last[attendee] = answer.Id;
                 published.Add(replica.Share);
                 replicas[random.Next(3)].Merge(published[random.Next(published.Count)]);
@@ -40,10 +40,10 @@ public sealed class AnswerStoreTests
     public void Answer_AfterOneFromAClockThatIsAhead_StillReplacesIt()
     {
         var (ahead, behind) = (Open(), Open());
-        ahead.TryAdd("anna", Works, Opened.AddMinutes(1));
+        ahead.Add("anna", Works, Opened.AddMinutes(1));
         behind.Merge(ahead.Share);
 
-        behind.TryAdd("anna", TimesOut, Opened.AddSeconds(5));
+        behind.Add("anna", TimesOut, Opened.AddSeconds(5));
         ahead.Merge(behind.Share);
 
         Assert.Equal((0, 1), (ahead.Counts[Works.Id], ahead.Counts[TimesOut.Id]));
@@ -53,7 +53,7 @@ public sealed class AnswerStoreTests
     public void Share_OfAnEarlierTalk_AddsNothing()
     {
         var (earlier, store) = (new AnswerStore(Question.Pods, Opened.AddHours(-1)), Open());
-        earlier.TryAdd("anna", Works, Opened);
+        earlier.Add("anna", Works, Opened);
 
         store.Merge(earlier.Share);
 
@@ -66,11 +66,11 @@ public sealed class AnswerStoreTests
         var store = Open();
         for (var number = 0; number < AnswerStore.MaxAttendees; number++)
         {
-            Assert.True(store.TryAdd($"{number:X12}", Works, Opened.AddHours(8)));
+            Assert.Equal(AnswerOutcome.Counted, store.Add($"{number:X12}", Works, Opened.AddHours(8)));
         }
 
-        Assert.False(store.TryAdd("newcomer", Works, Opened));
-        Assert.True(store.TryAdd($"{0:X12}", TimesOut, Opened));
+        Assert.Equal(AnswerOutcome.Full, store.Add("newcomer", Works, Opened));
+        Assert.Equal(AnswerOutcome.Counted, store.Add($"{0:X12}", TimesOut, Opened));
         Assert.InRange(JsonSerializer.SerializeToUtf8Bytes(store.Share, LiveMessage.Options).Length, 0, 512 * 1024);
     }
 

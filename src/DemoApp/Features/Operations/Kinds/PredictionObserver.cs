@@ -2,13 +2,20 @@ using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds.Federations;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Predictions;
+using DemoApp.Platform.Targets;
 using DemoApp.Redis.Probing;
 
 namespace DemoApp.Features.Operations.Kinds;
 
-/// <summary>Reads what <see cref="PredictionRules"/> needs from the clusters, the operations and the probes. It is pure.</summary>
-internal static class PredictionObserver
+/// <summary>Reads what <see cref="PredictionRules"/> needs from the clusters, the operations and the probes.</summary>
+internal sealed class PredictionObserver(EndpointProbes probes, LabStatus? lab = null)
 {
+    public PredictionFacts Observe(string name, ObservedState world)
+    {
+        var facts = Observe(name, world, probes.Current);
+        return facts with { HasRemedy = facts.HasRemedy || lab?.IsDatabaseRecovering() == true };
+    }
+
     public static PredictionFacts Observe(string name, ObservedState world, IReadOnlyList<EndpointHealth> probed)
     {
         var (cluster, diagnosis) = (world.Cluster(name), world.Diagnose(name));

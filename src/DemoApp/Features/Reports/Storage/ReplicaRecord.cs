@@ -19,5 +19,8 @@ internal sealed record ReplicaRecord(
     /// <summary>The answers to the room's question. Null while there is none.</summary>
     public AnswerShare? Answers { get; init; }
 
+    /// <summary>The answers to the question before it. A replica that has stalled may not have published the last ones yet.</summary>
+    public AnswerShare? EarlierAnswers { get; init; }
+
     public bool IsAliveAt(DateTimeOffset time) => time < (HasStopped ? At : At + Timeout);
 }

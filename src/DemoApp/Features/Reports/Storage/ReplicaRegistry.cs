@@ -28,7 +28,6 @@ internal sealed class ReplicaRegistry(
     private readonly UnreadableRecords unreadable = new(logger);
     private volatile Dictionary<(string Name, string Version), ReplicaRecord?> parsed = [];
     private volatile ReplicaRecord own = new($"{Prefix}{Guid.NewGuid():N}", time.GetUtcNow(), default, false, [], AudienceShare.Empty);
-    private HashSet<(AnswerStore Store, AnswerShare Share)> merged = [];
 
     public bool IsSharing => options.Keep == KeepReports.ConfigMap;
 
@@ -38,36 +37,28 @@ internal sealed class ReplicaRegistry(
     /// <summary>Asks no API server.</summary>
     public SharedRun Find(RunShare share) => new(own, share, ReadPeers(), time.GetUtcNow());
 
-    /// <summary>Adds the answers that other replicas have published, also those of one that has gone. Asks no API server.</summary>
-    public void MergeAnswers()
-    {
-        if (predictions.Answers is not { } store)
-        {
-            return;
-        }
-
-        var published = ReadPeers().Select(peer => peer.Answers).OfType<AnswerShare>().Select(share => (store, share)).ToHashSet();
-        foreach (var (_, share) in published.Except(merged))
-        {
-            store.Merge(share);
-        }
-        merged = published;
-    }
+    /// <summary>From now on, adds the answers that other replicas publish, also those of one that has gone.</summary>
+    public void FollowAnswers() => records.Subscribe(() =>
+        predictions.Merge([.. ReadPeers().SelectMany(peer => new[] { peer.EarlierAnswers, peer.Answers }).OfType<AnswerShare>()]));
 
     /// <summary>Writes after new answers, when a run has begun, ended or was saved, and otherwise once for each heartbeat.</summary>
     public async Task PublishAsync(IReadOnlyList<RunShare> runs, bool hasStopped, CancellationToken ct)
     {
         var (now, peers) = (time.GetUtcNow(), ReadPeers());
         audience.Peers = [.. peers.Where(peer => peer.IsAliveAt(now)).Select(peer => peer.Audience)];
-        var answers = predictions.Shown is null ? null : predictions.Answers?.Share;
-        var hasNews = hasStopped || answers != own.Answers || !runs.Select(Milestones).SequenceEqual(own.Runs.Select(Milestones));
+        var (earlier, answers) = ShareAnswers();
+        var hasNewAnswers = (earlier, answers) != (own.EarlierAnswers, own.Answers);
+        var hasNews = hasStopped || hasNewAnswers || !runs.Select(Milestones).SequenceEqual(own.Runs.Select(Milestones));
         if (!hasNews && (now - own.At).Duration() < ReplicaRecord.Heartbeat)
         {
             return;
         }
 
         var attendees = hasStopped ? AudienceShare.Empty : audience.CreateShare();
-        var next = own with { At = now, HasStopped = hasStopped, Runs = runs, Audience = attendees, Answers = answers };
+        var next = own with
+        {
+            At = now, HasStopped = hasStopped, Runs = runs, Audience = attendees, Answers = answers, EarlierAnswers = earlier,
+        };
         await records.PutAsync(own.Name, "replica", [new(Key, JsonSerializer.Serialize(next, LiveMessage.Options))], ct);
         own = next;
         foreach (var gone in peers.Where(peer => now - peer.At > Retention))
@@ -88,6 +79,17 @@ internal sealed class ReplicaRegistry(
         }
         // Version 0.11 stored no attendees.
         return replica with { Audience = replica.Audience ?? AudienceShare.Empty };
+    }
+
+    /// <summary>By the time that two questions' answers outgrow a ConfigMap, those to the first have long been exchanged.</summary>
+    private (AnswerShare? Earlier, AnswerShare? Latest) ShareAnswers()
+    {
+        var asked = predictions.Shown is null ? [] : predictions.Current;
+        return asked.Select(prediction => predictions.FindAnswers(prediction)?.Share).ToArray() switch
+        {
+            [{ } first, { } second] when first.Count + second.Count <= AnswerStore.MaxAttendees => (first, second),
+            var shares => (null, shares.LastOrDefault()),
+        };
     }
 
     private ReplicaRecord? Read(ClusterRecord record) => unreadable.Read($"ConfigMap {record.Name}", () => Parse(record));

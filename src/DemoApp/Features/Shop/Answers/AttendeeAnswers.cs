@@ -20,15 +20,16 @@ internal sealed class AttendeeAnswers(RoomPredictions room, AttendeeWrites write
         var id = CartCookie.Read(http.Request)
             ?? throw Refuse(400, "An answer needs the cookie named cart. Allow cookies, open the shop, and answer again.");
         var open = room.Current.FirstOrDefault(asked => asked.Id == question.Id && asked.State == PredictionState.Open);
-        if (open is null || room.FindAnswers(open) is not { } answers)
-        {
-            throw Refuse(409, "This question is not open, so your answer does not count.");
-        }
-        if (!answers.TryAdd(writes.Admit(http, id).Key, answer, time.GetUtcNow()))
+        var outcome = open is null ? null : room.FindAnswers(open)?.Add(writes.Admit(http, id).Key, answer, time.GetUtcNow());
+        if (outcome == AnswerOutcome.Full)
         {
             throw Refuse(429, "The question has as many answers as DemoApp can count.");
         }
-        AnswerCookie.Give(http, open, answer);
+        if (outcome != AnswerOutcome.Counted)
+        {
+            throw Refuse(409, "This question is not open, so your answer does not count.");
+        }
+        AnswerCookie.Give(http, open!, answer);
     }
 
     /// <returns>Null if the page shows no question.</returns>

@@ -67,10 +67,11 @@ internal sealed class TestReplica : IAsyncDisposable
         services.AddSingleton(target).AddClusters(_ => clusters);
         services.AddTestdb(settings).AddSingletonWithRunningClock<TestdbMonitor>().AddHostedService<ClusterFollower>().AddApplications();
         services.AddSingleton(new PresenterOptions()).AddOperations(settings).AddTalk<ModelMeter>();
+        services.AddSingleton<RoomPredictions>().AddAudience(settings);
         if (reports is not null)
         {
             settings["Report:Directory"] = reports;
-            services.AddSingleton<ClusterViews>().AddSingleton<RoomPredictions>().AddAudience(settings);
+            services.AddSingleton<ClusterViews>();
             services.AddSingleton<ObservationStream>().AddHostedService(provider => provider.GetRequiredService<ObservationStream>());
             services.AddTimeline(settings, reports).AddStrategies();
         }

@@ -1,0 +1,68 @@
+using DemoApp.Features.Audience;
+using DemoApp.Features.Diagnosis;
+using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Predictions;
+
+namespace DemoApp.Features.Talk.Stories;
+
+/// <summary>Asks the room a talk's questions. The replica that runs the talk decides them, and every replica shows its record.</summary>
+internal sealed class StoryQuestions(
+    RoomPredictions room, PredictionObserver observer, OperationLog log, AudienceOptions options, CauseOptions cause) : IHostedService
+{
+    /// <summary>A presenter talks about the first result before the room gets the second question.</summary>
+    private static readonly TimeSpan TalkPause = TimeSpan.FromSeconds(10);
+
+    private readonly Lock gate = new();
+
+    private bool IsOn => options.Predictions && !cause.Hidden;
+
+    public Task StartAsync(CancellationToken cancellationToken)
+    {
+        log.BeforeEnd.Add(operation => IsAsking(operation) ? Store(operation, Stop(operation)) : operation);
+        log.Changed += _ => Show();
+        Show();
+        return Task.CompletedTask;
+    }
+
+    public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public Operation Follow(Operation talk, ObservedState world)
+    {
+        if (!IsAsking(talk))
+        {
+            return talk;
+        }
+
+        var story = talk.Story!;
+        var facts = observer.Observe(story.Cluster ?? talk.Clusters[0], world) with { Pause = TalkPause };
+        // A talk on a loop asks again in each round.
+        var isNewRound = story is { Next: Act.Break, Predictions: [{ HasEnded: true }, ..] } && facts.Cluster.OpenIncident is null;
+        return Store(talk, PredictionRules.Next(isNewRound ? [] : story.Predictions ?? [], facts));
+    }
+
+    private static ImmutableArray<Prediction> Stop(Operation talk) =>
+        talk.FinishedAt is { } end ? PredictionRules.Stop(talk.Story!.Predictions ?? [], end) : talk.Story!.Predictions ?? [];
+
+    private bool IsAsking(Operation? operation) => IsOn && operation?.Story is { Pause: null, Rehearsal: false };
+
+    private Operation Store(Operation talk, ImmutableArray<Prediction> asked)
+    {
+        var stored = talk.Story!.Predictions ?? [];
+        var counted = room.AddCounts(asked, stored);
+        return counted == stored ? talk : talk with { Scenario = talk.Story! with { Predictions = counted } };
+    }
+
+    /// <summary>Shows the talk that runs, or else the last one, until something else is broken or played.</summary>
+    private void Show()
+    {
+        lock (gate)
+        {
+            // A running story is listed before the operations that it starts.
+            var latest = log.Current.FirstOrDefault(other => other.Kind.Intent is Intent.Present or Intent.Exercise);
+            var hasNewOutage = log.Current.Any(other => other.Kind.Intent == Intent.Fail && other.StartedAt > latest?.FinishedAt);
+            // Version 0.14.0 left a question open in the record of a talk that was stopped.
+            room.ShowTalk(IsAsking(latest) && !hasNewOutage ? Stop(latest!) : []);
+        }
+    }
+}
