@@ -5,7 +5,6 @@ using Xunit;
 
 namespace DemoApp.Tests.ResultTables;
 
-/// <summary>Besides the words of <see cref="Situation"/>, a row may begin with "team", which has no pause between its questions.</summary>
 public sealed class PredictionTableTests
 {
     [Fact]
@@ -13,14 +12,13 @@ public sealed class PredictionTableTests
 
     private static Field[] Describe(string row)
     {
-        var pause = TimeSpan.FromSeconds(row.StartsWith("team ", StringComparison.Ordinal) ? 0 : 10);
-        var observations = row.Replace("team ", "", StringComparison.Ordinal).Split(", ");
+        var observations = row.Split(", ");
         List<ImmutableArray<Prediction>> history = [];
         ImmutableArray<Prediction> asked = [];
         for (var count = 1; count <= observations.Length; count++)
         {
             var world = Situation.Play(string.Join(", ", observations[..count])).World;
-            asked = PredictionRules.Next(asked, PredictionObserver.Observe("a", world, []) with { Pause = pause });
+            asked = PredictionRules.Next(asked, PredictionObserver.Observe("a", world, []));
             history.Add(asked);
         }
 

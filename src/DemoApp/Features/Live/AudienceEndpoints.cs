@@ -26,7 +26,7 @@ internal static class AudienceEndpoints
             [.. shown.Select(IsStaleNow)], stale, fresh, refresh.Seconds)
         {
             Replicas = 1 + audience.Peers.Count,
-            Predictions = predictions.Describe(predictions.Current),
+            Predictions = predictions.Describe(),
         });
 
         // Another replica may serve a site that this one does not have.

@@ -6,9 +6,6 @@ namespace DemoApp.Features.Predictions;
 /// <summary>One observation of the cluster that the questions are about.</summary>
 internal sealed record PredictionFacts(DateTimeOffset At, ClusterDiagnosis Cluster)
 {
-    /// <summary>How long the first result has the screens to itself.</summary>
-    public TimeSpan Pause { get; init; }
-
     /// <summary>When the database's last probe ended.</summary>
     public DateTimeOffset ProbedAt { get; init; }
 

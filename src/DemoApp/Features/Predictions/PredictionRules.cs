@@ -88,10 +88,9 @@ internal static class PredictionRules
 
     private static ImmutableArray<Prediction> AddConnections(Prediction pods, PredictionFacts facts)
     {
-        var isDue = pods.State == PredictionState.Decided && facts.At >= pods.EndedAt + facts.Pause;
         var isSameOutage = facts.Cluster.OpenIncident?.BeganAt <= pods.EndedAt;
         var hasFailedOver = facts.HasFederatedPeer || facts.Cluster.Facts.IsRerouted;
-        if (isDue && isSameOutage && !hasFailedOver && facts is { WillFederate: true, HasRemedy: false })
+        if (pods.State == PredictionState.Decided && isSameOutage && !hasFailedOver && facts is { WillFederate: true, HasRemedy: false })
         {
             return [pods, Open(Question.Connections, facts.At)];
         }

@@ -6,7 +6,7 @@ namespace DemoApp.Features.Predictions;
 /// </summary>
 internal sealed class RoomPredictions(TimeProvider time)
 {
-    /// <summary>After this time, phones and the stage go back to what they show without a question.</summary>
+    /// <summary>A team has no presenter to move on, so its result leaves the pages after this time.</summary>
     private static readonly TimeSpan ResultTime = TimeSpan.FromSeconds(90);
 
     private readonly Lock gate = new();
@@ -17,7 +17,10 @@ internal sealed class RoomPredictions(TimeProvider time)
     public ImmutableArray<Prediction> Current => team.Asked is [_, ..] asked ? asked : talk.Asked;
 
     /// <summary>The question that phones and the stage show now, or null.</summary>
-    public Prediction? Shown => Current is [.., var last] && IsRecent(last) ? last : null;
+    public Prediction? Shown => team.Asked is [_, ..] asked ? FindShownToTeam(asked) : talk.Shown;
+
+    /// <summary>The answers that other replicas need: those to each question of a talk that runs.</summary>
+    public AnswerShare[] Shares => talk is { IsRunning: true } running ? [.. running.Answers.Select(store => store.Share)] : [];
 
     /// <summary>Changes whenever phones have to show something else. An answer alone does not change it.</summary>
     public string? Version => Shown is { } shown ? VersionOf(shown) : null;
@@ -25,11 +28,13 @@ internal sealed class RoomPredictions(TimeProvider time)
     public static string VersionOf(Prediction prediction) =>
         $"{prediction.OpenedAt.ToUnixTimeMilliseconds()}-{(int)prediction.State}-{prediction.Answered}";
 
-    public void ShowTalk(ImmutableArray<Prediction> asked)
+    /// <param name="onSlide">The question that the talk's slide is about, or null.</param>
+    public void ShowTalk(ImmutableArray<Prediction> asked, Question? onSlide = null, bool isRunning = true)
     {
         lock (gate)
         {
-            talk = NextRoundLocked(talk, asked);
+            var shown = asked.FirstOrDefault(prediction => prediction.Id == onSlide?.Id);
+            talk = NextRoundLocked(talk, asked) with { Shown = shown, IsRunning = isRunning && !asked.IsEmpty };
         }
     }
 
@@ -64,13 +69,9 @@ internal sealed class RoomPredictions(TimeProvider time)
         return counted.SequenceEqual(stored) ? stored : counted;
     }
 
-    public ImmutableArray<PredictionView> Describe(ImmutableArray<Prediction> asked) =>
-    [
-        .. from prediction in asked
-           join question in Question.InOrder on prediction.Id equals question.Id
-           let isShown = prediction == asked[^1] && IsRecent(prediction)
-           select PredictionView.From(question, prediction, FindAnswers(prediction)) with { IsShown = isShown },
-    ];
+    public ImmutableArray<PredictionView> Describe() => Describe(Current, Shown);
+
+    public ImmutableArray<PredictionView> DescribeTeam(ImmutableArray<Prediction> asked) => Describe(asked, FindShownToTeam(asked));
 
     private static bool HasSameCounts(Prediction counted, Prediction stored) =>
         stored.Counts is { } known && counted.Counts!.All(count => known.GetValueOrDefault(count.Key) == count.Value);
@@ -105,7 +106,19 @@ internal sealed class RoomPredictions(TimeProvider time)
         return store;
     }
 
-    private bool IsRecent(Prediction prediction) => prediction.EndedAt is not { } end || time.GetUtcNow() - end < ResultTime;
+    private ImmutableArray<PredictionView> Describe(ImmutableArray<Prediction> asked, Prediction? shown) =>
+    [
+        .. from prediction in asked
+           join question in Question.InOrder on prediction.Id equals question.Id
+           select PredictionView.From(question, prediction, FindAnswers(prediction)) with { IsShown = prediction.Id == shown?.Id },
+    ];
 
-    private sealed record Round(ImmutableArray<Prediction> Asked, ImmutableArray<AnswerStore> Answers);
+    private Prediction? FindShownToTeam(ImmutableArray<Prediction> asked) => asked.LastOrDefault() switch
+    {
+        { EndedAt: { } end } when time.GetUtcNow() - end >= ResultTime => null,
+        var last => last,
+    };
+
+    private sealed record Round(
+        ImmutableArray<Prediction> Asked, ImmutableArray<AnswerStore> Answers, Prediction? Shown = null, bool IsRunning = false);
 }

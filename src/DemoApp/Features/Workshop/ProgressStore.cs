@@ -70,7 +70,7 @@ internal sealed partial class ProgressStore
 
     private ProgressView Describe(string name, ProgressRecord known) => ProgressView.From(name, known, time.GetUtcNow()) with
     {
-        Predictions = predictions.Describe(known.Predictions.RemoveAll(prediction => known.IsDrilling && !prediction.HasEnded)),
+        Predictions = predictions.DescribeTeam(known.Predictions.RemoveAll(prediction => known.IsDrilling && !prediction.HasEnded)),
     };
 
     private static partial class Log

@@ -96,6 +96,8 @@ internal static partial class AccessTable
         new("POST", "/api/v1/operations/{id}/cancel", Caller.Presenter, "/api/v1/operations/none/cancel", "{}"),
         new("POST", "/api/v1/operations/{id}/pause", Caller.Presenter, "/api/v1/operations/none/pause", "{}"),
         new("POST", "/api/v1/operations/{id}/resume", Caller.Presenter, "/api/v1/operations/none/resume", "{}"),
+        new("POST", "/api/v1/operations/{id}/slides/{slide}", Caller.Presenter, "/api/v1/operations/none/slides/timeout", "{}"),
+        new("DELETE", "/api/v1/operations/{id}/slides", Caller.Presenter, "/api/v1/operations/none/slides"),
         new("POST", "/api/v1/operations/{id}/next", Caller.Presenter, "/api/v1/operations/none/next", "{}"),
         new("POST", "/api/v1/operations/{id}/stage", Caller.Anonymous, "/api/v1/operations/none/stage", "{}"),
         new("POST", "/api/v1/operations/{id}/undo", Caller.Presenter, "/api/v1/operations/none/undo", "{}"),

@@ -50,7 +50,7 @@ public sealed class RoomPredictionsTests
         started.Merge([gone.FindAnswers(Open)!.Share]);
         started.ShowTalk([Open]);
 
-        Assert.Equal(1, started.Describe(started.Current)[0].Answered);
+        Assert.Equal(1, started.Describe()[0].Answered);
     }
 
     [Fact]
@@ -62,10 +62,10 @@ public sealed class RoomPredictionsTests
 
         room.ShowTeam([]);
         room.ShowTalk([Open with { OpenedAt = Opened.AddMinutes(1) }]);
-        var inTalk = room.Describe(room.Current)[0].Answered;
+        var inTalk = room.Describe()[0].Answered;
         room.ShowTeam([Open]);
 
-        Assert.Equal((0, 1), (inTalk, room.Describe(room.Current)[0].Answered));
+        Assert.Equal((0, 1), (inTalk, room.Describe()[0].Answered));
     }
 
     [Fact]

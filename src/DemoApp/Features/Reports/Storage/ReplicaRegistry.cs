@@ -82,15 +82,11 @@ internal sealed class ReplicaRegistry(
     }
 
     /// <summary>By the time that two questions' answers outgrow a ConfigMap, those to the first have long been exchanged.</summary>
-    private (AnswerShare? Earlier, AnswerShare? Latest) ShareAnswers()
+    private (AnswerShare? Earlier, AnswerShare? Latest) ShareAnswers() => predictions.Shares switch
     {
-        var asked = predictions.Shown is null ? [] : predictions.Current;
-        return asked.Select(prediction => predictions.FindAnswers(prediction)?.Share).ToArray() switch
-        {
-            [{ } first, { } second] when first.Count + second.Count <= AnswerStore.MaxAttendees => (first, second),
-            var shares => (null, shares.LastOrDefault()),
-        };
-    }
+        [var first, var second] when first.Count + second.Count <= AnswerStore.MaxAttendees => (first, second),
+        var shares => (null, shares.LastOrDefault()),
+    };
 
     private ReplicaRecord? Read(ClusterRecord record) => unreadable.Read($"ConfigMap {record.Name}", () => Parse(record));
 

@@ -1,18 +1,13 @@
 using DemoApp.Features.Audience;
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Predictions;
 
 namespace DemoApp.Features.Talk.Stories;
 
 /// <summary>Asks the room a talk's questions. The replica that runs the talk decides them, and every replica shows its record.</summary>
-internal sealed class StoryQuestions(
-    RoomPredictions room, PredictionObserver observer, OperationLog log, AudienceOptions options, CauseOptions cause) : IHostedService
+internal sealed class StoryQuestions(RoomPredictions room, OperationLog log, AudienceOptions options, CauseOptions cause) : IHostedService
 {
-    /// <summary>A presenter talks about the first result before the room gets the second question.</summary>
-    private static readonly TimeSpan TalkPause = TimeSpan.FromSeconds(10);
-
     private readonly Lock gate = new();
 
     private bool IsOn => options.Predictions && !cause.Hidden;
@@ -27,7 +22,7 @@ internal sealed class StoryQuestions(
 
     public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    public Operation Follow(Operation talk, ObservedState world)
+    public Operation Follow(Operation talk, PredictionFacts facts)
     {
         if (!IsAsking(talk))
         {
@@ -35,7 +30,6 @@ internal sealed class StoryQuestions(
         }
 
         var story = talk.Story!;
-        var facts = observer.Observe(story.Cluster ?? talk.Clusters[0], world) with { Pause = TalkPause };
         // A talk on a loop asks again in each round.
         var isNewRound = story is { Next: Act.Break, Predictions: [{ HasEnded: true }, ..] } && facts.Cluster.OpenIncident is null;
         return Store(talk, PredictionRules.Next(isNewRound ? [] : story.Predictions ?? [], facts));
@@ -62,7 +56,9 @@ internal sealed class StoryQuestions(
             var latest = log.Current.FirstOrDefault(other => other.Kind.Intent is Intent.Present or Intent.Exercise);
             var hasNewOutage = log.Current.Any(other => other.Kind.Intent == Intent.Fail && other.StartedAt > latest?.FinishedAt);
             // Version 0.14.0 left a question open in the record of a talk that was stopped.
-            room.ShowTalk(IsAsking(latest) && !hasNewOutage ? Stop(latest!) : []);
+            var asked = IsAsking(latest) && !hasNewOutage ? Stop(latest!) : [];
+            var running = latest is { IsRunning: true } ? latest.Story : null;
+            room.ShowTalk(asked, StorySlides.FindQuestion(running?.Slide), isRunning: running is not null);
         }
     }
 }

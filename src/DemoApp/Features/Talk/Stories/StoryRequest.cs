@@ -12,7 +12,8 @@ internal sealed record StoryRequest(
     [Description("true to end with a checklist of what is ready for the stage.")] bool? Rehearsal = null,
     [Description(OperationField.Confirm)] string? Confirm = null,
     [DurationField(BreakKind.TimeLimitWithThen)] string? TimeLimit = null,
-    [Description(BreakKind.Then)] string? Then = null) : OperationRequest, IConfirmable
+    [Description(BreakKind.Then)] string? Then = null,
+    [Description("true to offer slides before the acts. It needs the pause next.")] bool? Slides = null) : OperationRequest, IConfirmable
 {
     private const string Press = "next";
     private static readonly TimeSpan DefaultPause = TimeSpan.FromSeconds(10);
@@ -20,6 +21,9 @@ internal sealed record StoryRequest(
 
     public bool? Repeat { get; } = Repeat == true && Rehearsal == true
         ? throw OperationRefusedException.Malformed("A rehearsal runs only once. Leave out repeat or rehearsal.") : Repeat;
+
+    public bool? Slides { get; init; } = Slides == true && Pause != Press
+        ? throw OperationRefusedException.Malformed($"Only a presenter moves through slides. Add \"pause\":\"{Press}\".") : Slides;
 
     /// <summary>Null if each act waits for the presenter.</summary>
     public TimeSpan? PauseTime { get; } = Pause switch
@@ -33,4 +37,7 @@ internal sealed record StoryRequest(
 
     /// <summary>The fields that the story passes on to its break. <see cref="StorySettings"/> adds the cluster.</summary>
     public BreakRequest Break { get; } = new([], Confirm, TimeLimit, Then);
+
+    /// <summary>Version 0.14.0 refuses a stored request with an unknown field, so only the story's state keeps this one.</summary>
+    public override OperationRequest Redact() => this with { Slides = null };
 }

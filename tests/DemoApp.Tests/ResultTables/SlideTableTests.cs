@@ -1,0 +1,65 @@
+using DemoApp.Features.Diagnosis;
+using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Predictions;
+using DemoApp.Features.Talk.Stories;
+using Xunit;
+
+namespace DemoApp.Tests.ResultTables;
+
+/// <summary>A row has the next act, the slides that the room has seen, and the words of <see cref="Situation"/>.</summary>
+public sealed class SlideTableTests
+{
+    private const string Silent = "ok, recovering, silent, silent";
+
+    [Fact]
+    public void Slides_OfEachWait_AreAsTheTableSays() =>
+        Table.Check("slides.txt", row => [Field.List("slides", Play(row).Slides.DefaultIfEmpty("none"))]);
+
+    [Fact]
+    public void Slide_WhileItFits_StaysHoweverLongThePresenterTalks()
+    {
+        var story = StorySlides.Show(Play($"Federate; ask-pods; {Silent}"), Slides.ResultPods);
+
+        Assert.Same(story, StorySlides.Follow(story, Observe($"{Silent}, silent after=3600")));
+    }
+
+    [Fact]
+    public void Slide_ThatNoLongerFits_LeavesTheStage()
+    {
+        var story = StorySlides.Show(Play($"Federate; ask-pods; {Silent}"), Slides.Timeout);
+
+        Assert.Equal((Slides.Timeout, null), (story.Slide, StorySlides.Follow(story, Observe($"{Silent}, ok")).Slide));
+    }
+
+    [Fact]
+    public void Slide_OfAnotherWait_IsNotShown() => Assert.Null(StorySlides.Show(Play("Break; ; ok"), Slides.Hedging).Slide);
+
+    [Fact]
+    public void Wait_WithoutSlidesOrAfterAFailedAct_HasNone()
+    {
+        var story = Play("Break; ; ok");
+
+        Assert.Empty(StorySlides.Follow(story with { HasSlides = false }, Observe("ok")).Slides);
+        Assert.Empty(StorySlides.Follow(story with { Attempt = 1 }, Observe("ok")).Slides);
+    }
+
+    private static PredictionFacts Observe(string observations) => PredictionObserver.Observe("a", Situation.Play(observations).World, []);
+
+    private static StoryView Play(string row)
+    {
+        var cells = row.Split(';', StringSplitOptions.TrimEntries);
+        var story = new StoryView(Act.Healthy, Enum.Parse<Act>(cells[0]), 1, Pause: null, Repeat: false, Rehearsal: false)
+        {
+            HasSlides = true,
+            SeenSlides = [.. cells[1].Split(' ')],
+        };
+        var observations = cells[2].Split(", ");
+        for (var count = 1; count <= observations.Length; count++)
+        {
+            var facts = Observe(string.Join(", ", observations[..count]));
+            story = StorySlides.Follow(story with { Predictions = PredictionRules.Next(story.Predictions ?? [], facts) }, facts);
+        }
+        return story;
+    }
+}
