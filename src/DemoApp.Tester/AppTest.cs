@@ -1,5 +1,7 @@
+using System.Diagnostics;
 using DemoApp.Tester.Learning;
 using DemoApp.Tester.Output;
+using DemoApp.Tester.Processes;
 using DemoApp.Tester.Proxy;
 using DemoApp.Tester.Verdicts;
 
@@ -27,6 +29,11 @@ internal sealed class AppTest(TestLab lab, TestReport report, TextWriter output)
 
     private async Task StartAsync(Application application, CancellationToken ct)
     {
+        // A check that would replace the address is refused now, and not after the first scenario.
+        foreach (var check in new[] { Options.Check, Options.CheckDuring }.OfType<string>())
+        {
+            _ = lab.GetEnvironment(StartInfo.ForShell(check));
+        }
         if (Options.Attaches)
         {
             var what = Options.UsesSentinel ? $"ask for the master {Options.MasterName}" : "use Redis";
@@ -36,13 +43,21 @@ internal sealed class AppTest(TestLab lab, TestReport report, TextWriter output)
         }
         if (Options.Command is not [])
         {
-            output.WriteLine($"Starting {Options.CommandText}");
+            Announce($"Starting {Options.CommandText}", StartInfo.ForApplication(Options.Command), worker: 0);
         }
         foreach (var (index, worker) in Options.WorkerTexts.Index())
         {
-            output.WriteLine($"Starting worker {index + 1}: {worker}");
+            Announce($"Starting worker {index + 1}: {worker}", StartInfo.ForShell(Options.Workers[index]), index + 1);
         }
         await application.StartAsync(ct);
+    }
+
+    private void Announce(string heading, ProcessStartInfo command, int worker)
+    {
+        output.WriteLine(heading);
+        string[] variables = [.. lab.GetEnvironment(command, worker).Describe()];
+        report.Variables[worker] = variables;
+        Array.ForEach(variables, line => output.WriteLine($"  {line}"));
     }
 
     private async Task RunScenariosAsync(Application application, CancellationToken ct)

@@ -20,6 +20,9 @@ internal sealed record AppTestOptions(IReadOnlyList<string> Command)
     /// <summary>The shell commands of the workers that the test starts and supervises. Their numbers start at 1.</summary>
     public IReadOnlyList<string> Workers { get; init; } = [];
 
+    /// <summary>The values of <c>--env</c>, with their placeholders. A later one wins.</summary>
+    public IReadOnlyList<KeyValuePair<string, string>> Variables { get; init; } = [];
+
     /// <summary>Whether the application only produces, so that its jobs may stay in their queue.</summary>
     public bool ExpectsNoWorker { get; init; }
 

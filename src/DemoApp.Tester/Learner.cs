@@ -112,14 +112,32 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
     /// <returns>When every URL had served, and every worker had fetched.</returns>
     private async Task<TimeSpan> StartRequestsAsync(CancellationToken ct)
     {
-        foreach (var url in Options.Requests.Urls)
+        if (Options.Requests.Urls is not [])
         {
-            await WaitUntilServedAsync(url, ct);
+            var requests = new FirstRequests(Options.Requests.Urls, url => application.Load.ProbeAsync(url, ct), lab.Log);
+            await WaitAsync(() => requests.Poll(UsesTestRedis), ct);
         }
         urlsServedAt = Now;
         await WaitAsync(() => Workers.FindProblem(), ct);
+        await WaitAsync(AwaitConnection, ct);
         application.Load.Start();
         return Now;
+    }
+
+    /// <summary>Holds back further requests, whose writes might reach the user's own Redis. A client may connect on a timer.</summary>
+    private string? AwaitConnection()
+    {
+        if (UsesTestRedis || Options.Requests.Urls is [])
+        {
+            return null;
+        }
+        if (Now - urlsServedAt < Watch.MaxRounds * Options.Learn)
+        {
+            return Watch.StillWatching;
+        }
+        throw new AppTestException(
+            $"The application serves {Wording.Join(Options.Requests.Urls, max: 3)} without the test's Redis. "
+            + "It may be using a Redis of yours, so the test stopped after one successful request to each URL.");
     }
 
     /// <summary>Sends one request, and waits for the commands that may follow its response.</summary>
@@ -130,28 +148,6 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
         var probe = await application.Load.ProbeAsync(url, either.Token);
         await WaitAsync(() => Now - probe.EndedAt < RequestPause.Aftermath ? Watch.StillWatching : null, ct);
         return probe;
-    }
-
-    private async Task WaitUntilServedAsync(string url, CancellationToken ct)
-    {
-        var request = application.Load.ProbeAsync(url, ct);
-        var problem = $"{url} did not respond.";
-        await WaitAsync(FindProblem, ct);
-
-        string? FindProblem()
-        {
-            if (request is not { IsCompletedSuccessfully: true, Result: var response })
-            {
-                return problem;
-            }
-            if (response.Succeeded)
-            {
-                return null;
-            }
-            request = application.Load.ProbeAsync(url, ct);
-            return problem = response.Status is { } status ? $"{url} answers {status}."
-                : $"{url} did not respond: {response.NetworkError}.";
-        }
     }
 
     /// <param name="findProblem">Returns why the application is not ready, or null.</param>
@@ -235,6 +231,9 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
     private bool HasConnected => Options.UsesSentinel
         ? Exchanges.Any(exchange => exchange.IsToSentinel) : lab.Proxies.Any(proxy => proxy.AcceptedAt >= application.StartedAt);
 
+    /// <summary>A restart follows only on a first start that has connected.</summary>
+    private bool UsesTestRedis => isRestarted || HasConnected;
+
     private string? SeedRemark => isRestarted && MissingSeed is { } seed
         ? $"\nAt its first start it sent {seed}, and it has not done so again. If it needs that data, run data-loss alone or last."
         : null;
@@ -253,14 +252,30 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
         {
             return new(problem + LastError);
         }
-        var hint = Options switch
+        return new($"{problem}\nNo connection came to {lab.Host}:{lab.Port}, where Redis is. {AdviseOnAddress()}");
+    }
+
+    private string AdviseOnAddress()
+    {
+        if (Options.Attaches && !Options.UsesSentinel)
         {
-            { UsesSentinel: true } => "Use REDIS_SENTINELS and REDIS_SENTINEL_MASTER, or ConnectionStrings__redis, or set --port.",
-            { Attaches: true, ListensBeyondLoopback: true } => "Point the application at that port of this machine, and check its log.",
-            { Attaches: true } => "Point the application at that address. From a container, it also needs --listen.",
-            _ => "Use the address in REDIS_URL, REDIS_HOST and REDIS_PORT, or ConnectionStrings__redis, or set --port.",
-        };
-        return new($"{problem}\nNo connection came to {lab.Host}:{lab.Port}, where Redis is. {hint}");
+            return Options.ListensBeyondLoopback
+                ? "Point the application at that port of this machine, and check its log."
+                : "Point the application at that address. From a container, it also needs --listen.";
+        }
+        var usual = Options.UsesSentinel
+            ? "Use REDIS_SENTINELS and REDIS_SENTINEL_MASTER, or ConnectionStrings__redis, or set --port."
+            : "Use the address in REDIS_URL, REDIS_HOST and REDIS_PORT, or ConnectionStrings__redis, or set --port.";
+        if (Options.Attaches)
+        {
+            return usual;
+        }
+        var command = Options.Command is [] ? StartInfo.ForShell(Options.Workers[0]) : StartInfo.ForApplication(Options.Command);
+        if (lab.GetEnvironment(command).SuggestOptions().ToList() is [_, ..] found)
+        {
+            return $"{usual}\nYour settings seem to have an address of Redis under another name. Add {string.Join(" or ", found)}.";
+        }
+        return $"{usual}\nFor another name, add --env 'ConnectionStrings__cache={{address}}' or --env 'CACHE_URL={{url}}'.";
     }
 
     private string Describe(Exchange refused) => $"{lab.Server.Name} refuses that: {refused.Error}\n{Advise(refused)}";

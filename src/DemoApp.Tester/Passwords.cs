@@ -5,20 +5,23 @@ namespace DemoApp.Tester;
 /// <summary>Takes passwords out of the text that the test quotes: a server's errors, the user's commands, and their output.</summary>
 internal static partial class Passwords
 {
-    private const string Mask = "***";
+    public const string Mask = "***";
 
     /// <summary>An echo may be escaped or cut off, so this many characters in a row count as the password.</summary>
     private const int MinEcho = 4;
 
-    /// <summary>Masks the password of the test's Redis, and the user and password of any URL.</summary>
+    /// <summary>Masks the password of the test's Redis, and whatever <see cref="HideByForm"/> does.</summary>
     public static string Hide(string text, string? password)
     {
         foreach (var form in GetForms(password))
         {
             text = HideCutOff(text.Replace(form, Mask, StringComparison.Ordinal), form);
         }
-        return UserInfo().Replace(text, $"{Mask}@");
+        return HideByForm(text);
     }
+
+    /// <summary>Masks the user and password of any URL, and the value of any option or JSON property that is called password.</summary>
+    public static string HideByForm(string text) => PasswordValue().Replace(UserInfo().Replace(text, $"{Mask}@"), Mask);
 
     public static string RemoveFromUrl(string url) => UserInfo().Replace(url, "", count: 1);
 
@@ -63,6 +66,9 @@ internal static partial class Passwords
 
     [GeneratedRegex(@"(?<=[a-zA-Z]://)[^\s/?#]*@")]
     private static partial Regex UserInfo();
+
+    [GeneratedRegex("""(?<=password=)('[^']*'|"[^"]*"|[^,\s]+)|(?<=password"\s*:\s*")(\\.|[^"\\])+""", RegexOptions.IgnoreCase)]
+    private static partial Regex PasswordValue();
 
     /// <summary>Redis words these the same for every password, and many passwords share a word with them.</summary>
     [GeneratedRegex(

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Net;
+using DemoApp.Tester.Addresses;
 using DemoApp.Tester.Processes;
 using DemoApp.Tester.Proxy;
 using DemoApp.Tester.Sentinel;
@@ -37,31 +38,27 @@ internal sealed record TestLab(
     /// <param name="worker">The number of a <c>--worker</c>, which gets its own port if the proxy has one for it.</param>
     public ChildProcess Start(ProcessStartInfo command, Scenario? scenario = null, int worker = 0)
     {
-        var port = worker > 0 && Proxies[0].WorkerPorts is not [] ? Proxies[0].WorkerPorts[worker - 1] : Port;
-        var ports = Proxies.Skip(1).Select(proxy => proxy.Port).Prepend(port);
-        var url = Options.Redis ?? new(Host, port, Password: Options.Password);
-        var environment = new Dictionary<string, string?>(Variables!)
+        var address = GetAddress(worker);
+        var others = new Dictionary<string, string?>(Variables!)
         {
-            ["REDIS_URL"] = url.ToProxyUrl(Host, port, Options.UsesTls),
-            ["REDIS_HOST"] = Host,
-            ["REDIS_PORT"] = $"{port}",
-            ["REDIS_USERNAME"] = url.User,
-            ["REDIS_PASSWORD"] = url.Password,
-            ["REDIS_URLS"] = string.Join(',', ports.Select(clusterPort => url.ToProxyUrl(Host, clusterPort, Options.UsesTls))),
-            ["ConnectionStrings__redis"] = url.ToConnectionString(Host, port, Options.UsesTls),
+            ["REDIS_USERNAME"] = address.Server.User,
+            ["REDIS_PASSWORD"] = address.Server.Password,
+            ["REDIS_SENTINEL_MASTER"] = Options.UsesSentinel ? Options.MasterName : null,
             ["DEMOAPP_SCENARIO"] = scenario?.Name,
         };
-        if (Sentinel is not null)
+        var environment = others.Where(variable => variable.Value is not null).ToDictionary();
+        foreach (var (name, value) in new CommandEnvironment(command, address).GetValues())
         {
-            var sentinels = string.Join(',', Proxies.Select(proxy => $"{Host}:{proxy.Port}"));
-            environment["REDIS_SENTINELS"] = sentinels;
-            environment["REDIS_SENTINEL_MASTER"] = Options.MasterName;
-            environment["ConnectionStrings__redis"] = $"{sentinels},serviceName={Options.MasterName}";
+            environment[name] = value;
         }
         // An orphan does not tell whose it is, so the restart of a worker must leave those of the main command alone.
         var adoptsOrphans = scenario is null && (worker == 0 || Options.Command is []);
-        return new(command, environment, adoptsOrphans, Time, url.Password);
+        return new(command, environment, adoptsOrphans, Time, address.Server.Password);
     }
+
+    /// <summary>Returns what <see cref="Start"/> would give a command, without starting it.</summary>
+    /// <exception cref="AppTestException">The command would replace the address, or one of its files cannot be read.</exception>
+    public CommandEnvironment GetEnvironment(ProcessStartInfo command, int worker = 0) => new(command, GetAddress(worker));
 
     /// <returns>Whether the condition came true before the timeout.</returns>
     public async Task<bool> WaitAsync(Func<bool> condition, TimeSpan timeout, CancellationToken ct)
@@ -77,5 +74,11 @@ internal sealed record TestLab(
             await Task.Delay(left < PollInterval ? left : PollInterval, Time, ct);
         }
         return true;
+    }
+
+    private TestAddress GetAddress(int worker)
+    {
+        var port = worker > 0 && Proxies[0].WorkerPorts is not [] ? Proxies[0].WorkerPorts[worker - 1] : Port;
+        return new(Options, Host, [port, .. Proxies.Skip(1).Select(proxy => proxy.Port)]);
     }
 }

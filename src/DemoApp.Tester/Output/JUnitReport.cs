@@ -32,7 +32,7 @@ internal static class JUnitReport
                     },
                     new XElement("system-out", Describe(result)))),
                 notRun.Select(scenario => Case(scenario, default, Problem("error", "The scenario could not be run.", [report.Error]))),
-                new XElement("system-out", Join(report.NotJudged)))));
+                new XElement("system-out", Join([.. DescribeVariables(report), .. report.NotJudged])))));
 
         XElement Case(Scenario scenario, TimeSpan duration, params XElement?[] content) => new(
             "testcase",
@@ -44,6 +44,9 @@ internal static class JUnitReport
 
     private static string Describe(ScenarioResult result) => Join(
         [result.Summary, .. result.Details, .. result.Remarks.Select(remark => remark.Text), .. result.FailureNotes, .. result.LastOutput]);
+
+    private static IEnumerable<string> DescribeVariables(TestReport report) => report.Variables.SelectMany(command =>
+        command.Value.Select(line => $"  {line}").Prepend(command.Key == 0 ? "The command got:" : $"Worker {command.Key} got:"));
 
     private static XElement Property(string name, double value) =>
         new("property", new XAttribute("name", name), new XAttribute("value", value));

@@ -16,6 +16,9 @@ internal sealed class TestReport(AppTestOptions options, DateTimeOffset startedA
 
     public string Server { get; set; } = "";
 
+    /// <summary>The lines about the address variables of the command, at 0, and of each worker, at its number.</summary>
+    public SortedDictionary<int, string[]> Variables { get; } = [];
+
     /// <summary>What was learned at the first start.</summary>
     public Baseline? Baseline { get; set; }
 

@@ -89,7 +89,13 @@ internal sealed class RequestLoad(RequestTemplate template, WireLog log, TimePro
         }
         catch (HttpRequestException e)
         {
-            return sample with { EndedAt = log.Now, NetworkError = e.GetBaseException().Message.TrimEnd('.') };
+            return sample with
+            {
+                EndedAt = log.Now,
+                NetworkError = e.GetBaseException().Message.TrimEnd('.'),
+                FailedToConnect = e.HttpRequestError
+                    is HttpRequestError.NameResolutionError or HttpRequestError.ConnectionError or HttpRequestError.SecureConnectionError,
+            };
         }
         catch (OperationCanceledException)
         {

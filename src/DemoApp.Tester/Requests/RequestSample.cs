@@ -14,6 +14,9 @@ internal sealed record RequestSample(string Url, long Number, TimeSpan StartedAt
     /// <summary>Why it ended without a response.</summary>
     public string? NetworkError { get; init; }
 
+    /// <summary>Whether it got no connection, so that the application has surely not handled it.</summary>
+    public bool FailedToConnect { get; init; }
+
     public bool IsOpen => EndedAt is null;
 
     public bool Succeeded => Status < 400;

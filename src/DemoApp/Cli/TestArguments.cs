@@ -46,6 +46,17 @@ internal static partial class TestArguments
     public static KeyValuePair<string, string>[] ParseHeaders(ArgumentResult result) =>
         [.. result.Tokens.Select(token => ParseHeader(result, token.Value))];
 
+    /// <summary>The error leaves the text out, because it may be a secret.</summary>
+    public static KeyValuePair<string, string>[] ParseVariables(ArgumentResult result)
+    {
+        var variables = result.Tokens.Select(token => Variable().Match(token.Value)).ToList();
+        if (!variables.TrueForAll(variable => variable.Success))
+        {
+            result.AddError("--env needs NAME=VALUE, such as 'CACHE_URL={url}'. A name has letters, digits, _, :, . and -.");
+        }
+        return [.. variables.Select(variable => KeyValuePair.Create(variable.Groups[1].Value, variable.Groups[2].Value))];
+    }
+
     public static string? ParseBody(ArgumentResult result)
     {
         var text = Text(result);
@@ -189,6 +200,9 @@ internal static partial class TestArguments
 
     [GeneratedRegex(@"\A([A-Za-z0-9_.-]+): *([ -~]*)\z")]
     private static partial Regex Header();
+
+    [GeneratedRegex(@"\A([A-Za-z_][A-Za-z0-9_:.-]*)=(.*)\z", RegexOptions.Singleline)]
+    private static partial Regex Variable();
 
     [GeneratedRegex(@"\A[A-Za-z0-9_.-]+\z")]
     private static partial Regex MasterName();

@@ -26,9 +26,12 @@ public sealed partial class ListenTests
         ]);
 
         Assert.True(answer.ExitCode == 0, answer.Output + answer.Error);
-        Approved.Check($"Output/password-{server}.txt", Seconds().Replace(answer.Output + answer.Error, "N s"));
+        Approved.Check($"Output/password-{server}.txt", Port().Replace(Seconds().Replace(answer.Output + answer.Error, "N s"), "PORT"));
     }
 
     [GeneratedRegex(@"\d+\.\d s")]
     private static partial Regex Seconds();
+
+    [GeneratedRegex(@"\b\d{4,5}\b")]
+    private static partial Regex Port();
 }

@@ -29,6 +29,14 @@ public sealed class TestCommandTests
     }
 
     [Fact]
+    public async Task Test_WithEnv_SplitsEachAtItsFirstEqualsSign()
+    {
+        var test = (await CommandRun.RunAsync("test", "--env", "A:b={address},keepAlive=1", "--env", "EMPTY=", "--", "app")).Test!;
+
+        Assert.Equal([("A:b", "{address},keepAlive=1"), ("EMPTY", "")], test.Variables.Select(variable => (variable.Key, variable.Value)));
+    }
+
+    [Fact]
     public async Task Test_WithOnlyWorkers_StartsThem()
     {
         var test = (await CommandRun.RunAsync("test", "--worker", "rq worker", "--worker", "rq worker", "--ignore", "INCR rooms")).Test!;
@@ -115,6 +123,8 @@ public sealed class TestCommandTests
     [InlineData("--sentinel --master-name a,b -- app", "--master-name is 'a,b'. Use letters")]
     [InlineData("--worker work --url http://a", "With --worker, the test also starts the program that serves --url.")]
     [InlineData("--worker work --no-worker", "Use either --worker or --no-worker.")]
+    [InlineData("--env redis://:s3cret@db?a=b -- app", "--env needs NAME=VALUE")]
+    [InlineData("--env A=b --port 6379", "--env does not reach an application that is already running.")]
     [InlineData("--must-serve -- app", "--must-serve needs a --url.")]
     [InlineData("--redis redis://db --scenario data-loss -- app", "data-loss never runs with --redis")]
     [InlineData("--listen 6379 -- app", "--listen is '6379'. Use an IPv4 address")]

@@ -44,8 +44,8 @@ public sealed partial class ManualCommandsTests
 
         var unknown = names.Where(name => !SettingCatalog.All.Has(name.TrimStart('-').Replace("__", ":").Replace(":n:", ":0:")));
 
-        // The second name is one that demoapp test gives to the application under test.
-        Assert.Empty(unknown.Except([Misspelt, "ConnectionStrings__redis"]));
+        // Connection strings are settings of the application that demoapp test starts.
+        Assert.DoesNotContain(unknown, name => name != Misspelt && !name.Contains("ConnectionStrings", StringComparison.Ordinal));
     }
 
     private static string[] Find(string folder, string pattern, SearchOption depth = SearchOption.TopDirectoryOnly) =>

@@ -1,0 +1,83 @@
+using System.Text.RegularExpressions;
+using DemoApp.Common;
+
+namespace DemoApp.Tester.Addresses;
+
+/// <summary>One option of a Redis URL, or of a connection string of StackExchange.Redis.</summary>
+internal sealed partial record ClientOption(string Name, string Value)
+{
+    /// <summary>These options of StackExchange.Redis say how the client behaves, and nothing about its server.</summary>
+    private static readonly string[] ConnectionStringOptions =
+    [
+        "abortConnect", "allowAdmin", "asyncTimeout", "configCheckSeconds", "connectRetry", "connectTimeout", "highIntegrity", "keepAlive",
+        "protocol", "responseTimeout", "sharedSubscriptionConnection", "syncTimeout", "tcpKeepAlive", "topologyRefreshSeconds",
+    ];
+
+    private static readonly string[] UrlOptions =
+    [
+        // These are redis-py's.
+        "decode_responses", "health_check_interval", "max_connections", "protocol", "retry_on_timeout", "socket_connect_timeout",
+        "socket_keepalive", "socket_timeout", "timeout",
+        // These are ioredis's.
+        "autoResendUnfulfilledCommands", "commandTimeout", "connectTimeout", "enableOfflineQueue", "enableReadyCheck", "keepAlive",
+        "lazyConnect", "maxRetriesPerRequest", "socketTimeout",
+        // These are go-redis's.
+        "conn_max_idle_time", "conn_max_lifetime", "dial_timeout", "max_active_conns", "max_idle_conns", "max_retries", "max_retry_backoff",
+        "min_idle_conns", "min_retry_backoff", "pool_size", "pool_timeout", "read_timeout", "write_timeout",
+    ];
+
+    public bool IsKeptInConnectionString => IsOn(ConnectionStringOptions);
+
+    public bool IsKeptInUrl => IsOn(UrlOptions);
+
+    /// <summary>A misplaced password can look like a name, as an access key that ends in <c>=</c> does.</summary>
+    public string ShownName => PlainName().IsMatch(Name) ? Name : "an option without a valid name";
+
+    /// <summary>Returns the options. A URL's TLS, credentials and database are among them, without their values.</summary>
+    public static List<ClientOption> Parse(string address)
+    {
+        if (!RedisUrl.HasScheme(address))
+        {
+            return [.. ParsePairs(address.Split(','))];
+        }
+        var url = Url().Match(address.Trim()).Groups;
+        string[] parts = ["ssl", "user", "password", "database"];
+        var present = parts.Where(part => url[part].Length > 0).Select(part => new ClientOption(part, ""));
+        return [.. present, .. ParsePairs(url["rest"].Value.Split('?', '&', ',').Skip(1))];
+    }
+
+    /// <summary>Masks the value of each option that is on neither list, because it may be a secret.</summary>
+    public static string HideUnlisted(string text) => Pair().Replace(text, pair =>
+    {
+        var option = new ClientOption(pair.Groups["name"].Value, pair.Groups["value"].Value.Trim());
+        var isShown = option.IsKeptInUrl || option.IsKeptInConnectionString || TestAddress.IsPlaceholder(option.Value);
+        return isShown ? pair.Value : $"{option.Name}={Passwords.Mask}";
+    });
+
+    public bool HasSameName(ClientOption other) => Name.Equals(other.Name, StringComparison.OrdinalIgnoreCase);
+
+    public override string ToString() => $"{Name}={Value}";
+
+    private static IEnumerable<ClientOption> ParsePairs(IEnumerable<string> pairs) => pairs
+        .Select(pair => pair.Split('=', 2, StringSplitOptions.TrimEntries)).Where(pair => pair.Length == 2)
+        .Select(pair => new ClientOption(pair[0], pair[1]));
+
+    /// <summary>After a wrong separator, the value has the following options in it, and perhaps the password.</summary>
+    private bool IsOn(string[] list) => list.Contains(Name, StringComparer.OrdinalIgnoreCase) && PlainValue().IsMatch(Value);
+
+    [GeneratedRegex(@"\A\$?[A-Za-z_]{1,32}\z")]
+    private static partial Regex PlainName();
+
+    [GeneratedRegex(@"\A[A-Za-z0-9.:-]{1,16}\z")]
+    private static partial Regex PlainValue();
+
+    /// <summary>The credentials reach to the last @, because generated passwords often have an unescaped ?, / or @.</summary>
+    [GeneratedRegex(
+        @"\A((?<ssl>rediss|valkeys)|[^:]*)://(((?<user>[^:]*):)?(?<password>.*)@)?[^/?&,]*(/0*(?<database>\d*))?(?<rest>.*)",
+        RegexOptions.IgnoreCase | RegexOptions.Singleline | RegexOptions.ExplicitCapture)]
+    private static partial Regex Url();
+
+    /// <summary>A value reaches to the next &amp; in a query, and to the next comma elsewhere.</summary>
+    [GeneratedRegex(@"(?<=[?&])(?<name>[\w.-]+)=(?<value>[^&]*)|(?<name>[\w.-]+)\s*=(?<value>[^,]*)")]
+    private static partial Regex Pair();
+}
