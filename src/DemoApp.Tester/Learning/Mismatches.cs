@@ -23,8 +23,8 @@ internal static class Mismatches
                 TlsProblem.UnexpectedHandshake => "The application begins a TLS handshake. Add --tls.",
                 TlsProblem.MissingHandshake =>
                     "The application connects without TLS. Let it use rediss:// as in REDIS_URL, or leave out --tls.",
-                _ => "The application broke off the TLS handshake. It must trust the authority in REDIS_CA_FILE, "
-                    + "and connect to 127.0.0.1 or localhost.",
+                _ => "The application broke off the TLS handshake, and the test cannot see why. "
+                    + "Check that it trusts the CA in REDIS_CA_FILE, connects to 127.0.0.1 or localhost, and allows TLS 1.2 or later.",
             };
         }
         var misdirected = exchanges

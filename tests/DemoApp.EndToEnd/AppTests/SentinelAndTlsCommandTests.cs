@@ -41,7 +41,7 @@ public sealed class SentinelAndTlsCommandTests : IDisposable
     [Theory]
     [InlineData("--verbose", "--tls INCR visits", "begins a TLS handshake. Add --tls.")]
     [InlineData("--tls", "INCR visits", "connects without TLS.")]
-    [InlineData("--tls", "--tls --cacertdir /etc INCR visits", "must trust the authority in REDIS_CA_FILE")]
+    [InlineData("--tls", "--tls --cacertdir /etc INCR visits", "that it trusts the CA in REDIS_CA_FILE")]
     [InlineData("--verbose", "SENTINEL get-master-addr-by-name mymaster", "Add --sentinel")]
     [InlineData("--sentinel", "INCR visits", "sent INCR to a Sentinel, and never asked for the master")]
     public async Task Client_ThatExpectsAnotherKindOfRedis_IsToldBeforeTheTimeout(string option, string arguments, string message)

@@ -1,7 +1,9 @@
 using System.Net;
 using DemoApp.Redis;
+using DemoApp.Redis.Connections;
 using DemoApp.Tests.Features.Shop;
 using DemoApp.Tests.Redis.Errors;
+using Microsoft.Extensions.Logging.Abstractions;
 using Xunit;
 
 namespace DemoApp.Tests.Redis.Access;
@@ -68,6 +70,20 @@ public sealed class TlsTests : IDisposable
     {
         await using var shop = await ShopHost.StartAsync(1, [.. access.Skip(1), ("Clusters:0:Testdb", $"127.0.0.1:{redis.Port},ssl=true,sslHost=other.example")]);
         await SaysAsync(shop, "not for 'other.example' [quoted: set sslHost in the address to match testdb.example]");
+    }
+
+    /// <summary>The library reports this as a failed authentication. Usually a probe finds the cause before it connects.</summary>
+    [Fact]
+    public async Task Connect_WhoseHandshakeFails_DoesNotBlameThePassword()
+    {
+        await using var shop = await ShopHost.StartAsync(
+            1, [.. access.Skip(1), ("Clusters:0:Testdb", $"127.0.0.1:{redis.Port},ssl=true,sslHost=other.example")]);
+        var limits = new TestdbOptions { Deadline = Until.Timeout, ProbeLimit = Until.Timeout };
+        await using var connection = new TestdbConnection(shop.Site.Config.Access, 1, limits, TimeProvider.System, NullLogger.Instance);
+
+        var failure = await connection.ReplaceAsync(TestContext.Current.CancellationToken);
+
+        Assert.Contains("not for 'other.example'", failure?.Detail, StringComparison.Ordinal);
     }
 
     [Fact]
