@@ -1,0 +1,21 @@
+#!/usr/bin/env dotnet
+#:sdk Microsoft.NET.Sdk.Web
+#:package StackExchange.Redis
+#:include LeaveReplica.cs
+
+using StackExchange.Redis;
+
+var builder = WebApplication.CreateBuilder(args);
+var options = ConfigurationOptions.Parse(builder.Configuration.GetConnectionString("redis")!);
+options.SyncTimeout = options.AsyncTimeout = 400;
+options.HeartbeatInterval = TimeSpan.FromMilliseconds(100);
+options.ReconnectRetryPolicy = new LinearRetry(500);
+options.AbortOnConnectFail = false;
+options.ConfigCheckSeconds = 1;
+IConnectionMultiplexer connection = await ConnectionMultiplexer.ConnectAsync(options);
+builder.Services.AddSingleton(connection);
+builder.Services.AddHostedService<LeaveReplica>();
+
+var app = builder.Build();
+app.MapPost("/orders/{id}", (string id, IConnectionMultiplexer redis) => redis.GetDatabase().SetAddAsync("orders", id));
+app.Run();
