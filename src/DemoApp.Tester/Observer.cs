@@ -29,6 +29,7 @@ internal sealed class Observer(
             Library = ClientLibrary.Find(lab.Log.Library),
             ExitCode = application.ExitCode,
             WorkerExits = [.. application.WorkerExits.Where(exit => exit.At >= beganAt)],
+            ReachesOnlyReplica = lab.First.ReachesOnlyReplica,
             PausedAt = pausedAt,
             Failover = Failover,
             Stalls = StallMonitor?.Measure() ?? Stalls.None,

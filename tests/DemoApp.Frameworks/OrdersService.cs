@@ -9,8 +9,6 @@ internal static class OrdersService
 
     public static async Task RunAsync(WebApplicationBuilder builder)
     {
-        // This part of the advice always applies, because the log cannot show a request that waits for a thread.
-        ThreadPool.SetMinThreads(32, 32);
         var advice = builder.Configuration["ADVISED"] is null ? "" : ",syncTimeout=400,asyncTimeout=400,abortConnect=false";
         await using var redis = await ConnectionMultiplexer.ConnectAsync(builder.Configuration.GetConnectionString("redis") + advice);
         builder.Logging.ClearProviders();

@@ -97,9 +97,11 @@ public sealed class FaultProxyTests : IAsyncLifetime
         Assert.Equal(asReplica, await AskForRoleAsync(early));
 
         await proxy.SetModeAsync(ProxyMode.ReadOnly, Ct);
+        Assert.True(proxy.ReachesOnlyReplica);
         using var late = await Client.ConnectAsync(proxy.Port);
         Assert.Equal(asReplica, await AskForRoleAsync(early));
         Assert.Equal(await AskForRoleAsync(realPrimary), await AskForRoleAsync(late));
+        Assert.False(proxy.ReachesOnlyReplica);
 
         async Task<string[]> AskForRoleAsync(Client client)
         {

@@ -17,6 +17,8 @@ public sealed class TimeoutAdviceTests
     [InlineData("redis-py", 4, 0.6, "has a timeout already: it gave up on Redis after about 0.6 s.[^=]*$")]
     [InlineData("ioredis", 2, 1.01, "has a timeout already: it gave up on Redis after about 2.0 s.[^:]*$")]
     [InlineData("ioredis", 3, 60, "In ioredis, use commandTimeout: 1000. A framework on top may spell that differently.$")]
+    [InlineData("SE.Redis", 1, 60, "use syncTimeout=400,asyncTimeout=400 with HeartbeatInterval = .*\ndocs/aspnet-core.md ")]
+    [InlineData("SE.Redis", 2, 1.2, "after about 2.4 s.\n.*\nIn StackExchange.Redis, check that you use HeartbeatInterval = [^=]*$")]
     [InlineData("jedis", 1, 60, "^A call to Redis must time out sooner, and the request must handle that error.$")]
     public void Advice_NamesATimeout_OnlyIfNoneWasSeen(string library, int attempts, double seconds, string advice)
     {

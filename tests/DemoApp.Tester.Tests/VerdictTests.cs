@@ -124,7 +124,7 @@ public sealed class VerdictTests
     }
 
     [Theory]
-    [InlineData("|....*", "use ReconnectRetryPolicy = new LinearRetry(500). A framework on top may spell that differently.")]
+    [InlineData("|....*", "check that you use ReconnectRetryPolicy = new LinearRetry(500).\ndocs/aspnet-core.md shows where that goes.")]
     [InlineData("|...*", "A request took longer than 2.0 s.")]
     [InlineData("|*", "A request took longer than 2.0 s.")]
     public void LongWait_AfterTheReturn_IsNoMatterOfTimeouts(string commands, string ending)
@@ -212,6 +212,22 @@ public sealed class VerdictTests
 
         Assert.Contains(advice, failure, StringComparison.Ordinal);
         Assert.Equal(advice.Contains("1000", StringComparison.Ordinal), failure.Contains("commandTimeout", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("SE.Redis", "outage", @"asks\.\n.* without Redis\.\nIn a \.NET cache, HybridCache .* docs/aspnet-core\.md shows both\.$")]
+    [InlineData("ioredis", "outage", @"asks\.\nWhen a call to Redis fails, the request must go on without Redis\.$")]
+    [InlineData("ioredis", "cold-start", @"asks\.\nIt must listen without waiting for .*\.\nWhen a call to Redis fails, .*$")]
+    public void Request_ThatMustServeAndFails_IsToldARemedy(string library, string scenario, string advice)
+    {
+        var seen = Observe("++xxxx|+++") with { Library = ClientLibrary.Find(library) };
+        seen = seen with
+        {
+            Scenario = Scenario.All.Single(known => known.Name == scenario),
+            Options = seen.Options with { MustServe = true },
+        };
+
+        Assert.Matches(advice, Assert.Single(Decide(seen).Failures));
     }
 
     [Fact]

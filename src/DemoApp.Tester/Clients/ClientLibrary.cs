@@ -38,8 +38,11 @@ internal sealed record ClientLibrary(string Reported, string Name, string Timeou
             Multiplexes = true,
             Subscriber = "protocol=resp3,keepAlive=1,syncTimeout=400,asyncTimeout=400 with ReconnectRetryPolicy = new LinearRetry(500)",
             ColdStart = "abortConnect=false",
-            // It blocks threads of the pool while it switches to the new master, which stalls all requests on a small machine.
-            Sentinel = new("syncTimeout=400,asyncTimeout=400,abortConnect=false with ThreadPool.SetMinThreads(32, 32)", null, null, null),
+            ReadOnly = "ConfigCheckSeconds = 1 with the hosted service LeaveReplica",
+            TimeoutChecks = "HeartbeatInterval = TimeSpan.FromMilliseconds(100)",
+            Fallback = "In a .NET cache, HybridCache does that, and IDistributedCache does not.",
+            Page = "docs/aspnet-core.md",
+            Sentinel = new("syncTimeout=400,asyncTimeout=400,abortConnect=false", null, null, null),
         },
         new("ioredis", "ioredis",
             Timeout: "commandTimeout: 1000",
@@ -94,7 +97,16 @@ internal sealed record ClientLibrary(string Reported, string Name, string Timeou
     /// <summary>Lets the application start while Redis is down; null if it has no such setting.</summary>
     public string? ColdStart { get; private init; }
 
+    /// <summary>Makes it notice a timeout at once; null if it does so by default.</summary>
+    public string? TimeoutChecks { get; private init; }
+
+    /// <summary>A sentence that names what lets a request go on without Redis; null if nothing is known to.</summary>
+    public string? Fallback { get; private init; }
+
+    /// <summary>The page of the manual that shows these settings in a whole service; null if there is none.</summary>
+    public string? Page { get; private init; }
+
     /// <param name="library">The reported name, followed by the version.</param>
     public static ClientLibrary Find(string? library) =>
-        All.FirstOrDefault(one => library?.StartsWith(one.Reported, StringComparison.OrdinalIgnoreCase) == true) ?? Unknown;
+        All.FirstOrDefault(known => library?.StartsWith(known.Reported, StringComparison.OrdinalIgnoreCase) == true) ?? Unknown;
 }

@@ -54,6 +54,18 @@ internal sealed class FaultProxy(
     /// <summary>It is false once the packets of a dead connection could not be dropped.</summary>
     public bool DropsPackets { get; private set; } = true;
 
+    /// <summary>Whether it has open connections, and all of them lead to a replica.</summary>
+    public bool ReachesOnlyReplica
+    {
+        get
+        {
+            lock (gate)
+            {
+                return connections.Count > 0 && connections.Keys.All(connection => connection.LeadsToReplica);
+            }
+        }
+    }
+
     /// <exception cref="AppTestException">Another program keeps the port.</exception>
     public async Task SetModeAsync(ProxyMode mode, CancellationToken ct = default)
     {

@@ -30,6 +30,8 @@ internal sealed class ProxyConnection(Socket socket, int worker, FaultProxy prox
     /// <summary>A dead connection has stopped forwarding, and its socket must stay open.</summary>
     public bool IsDead => isDead;
 
+    public bool LeadsToReplica => isReplica;
+
     public async Task RunAsync(Func<CancellationToken, Task<Stream>> connect)
     {
         try

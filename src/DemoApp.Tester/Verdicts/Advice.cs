@@ -82,7 +82,7 @@ internal sealed class Advice(Observation seen)
         {
             var advice = $"The application has a timeout already: it gave up on Redis after about {Format(known)}.\n"
                 + "All calls and retries of one request together must fit into --max-wait.";
-            return Say(advice, seen.Scenario.HangsSentinel ? HungSentinel : null);
+            return Say(advice, seen.Scenario.HangsSentinel ? HungSentinel : settings.TimeoutChecks);
         }
         var needed = "A call to Redis must time out sooner, and the request must handle that error.";
         if (seen.Baseline.Expectations.FirstOrDefault(expected => expected.BlocksFor >= Expectation.MinBlock) is { } read)
@@ -92,6 +92,14 @@ internal sealed class Advice(Observation seen)
         return Say(needed, AreConnectionsDead ? settings.DeadConnection : settings.Timeout);
     }
 
+    public string ForUnserved()
+    {
+        var advice = Say("When a call to Redis fails, the request must go on without Redis.", settings.Fallback);
+        return seen.Scenario.StartsApplication ? Say("It must listen without waiting for its first connection to Redis.", advice) : advice;
+    }
+
+    public string ForReplica() => Say("The client must replace each connection that leads to a replica.", settings.ReadOnly);
+
     public string? ForLateReturn(Recovery late) => ForClient(late) ?? ForSkippedRedis();
 
     private string? ForClient(Recovery late)
@@ -99,6 +107,11 @@ internal sealed class Advice(Observation seen)
         if (FindErrorCode(late) is { } code)
         {
             return ForError(code);
+        }
+        // A client that knows its server to be a replica refuses writes by itself, so the wire shows no error.
+        if (seen.ReachesOnlyReplica)
+        {
+            return ForReplica();
         }
         if (IsOnlyUnused(late))
         {
@@ -111,10 +124,6 @@ internal sealed class Advice(Observation seen)
         if (seen.Scenario.NeedsSecondCluster)
         {
             return "When the first address of REDIS_URLS fails, the application must switch to the second.";
-        }
-        if (seen.Had(ProxyMode.Demoted) && !HasConnectedSinceReturn())
-        {
-            return ForError("READONLY");
         }
         if (AreConnectionsDead)
         {
@@ -135,9 +144,6 @@ internal sealed class Advice(Observation seen)
     private bool HasStoppedFetching(Recovery late) =>
         late.After is null && !WasUnreachable && seen.Failover is null && FindErrorCode(late) is not ("NOGROUP" or "NOSCRIPT")
         && !seen.Exchanges.Any(fetch => late.Expectation!.Matches(fetch) && (fetch.IsOpen || fetch.SentAt > seen.Now - seen.BackWithin));
-
-    private bool HasConnectedSinceReturn() =>
-        seen.Exchanges.DistinctBy(exchange => exchange.Connection).Any(first => first.SentAt >= seen.ReturnedAt && first.Succeeded);
 
     private string? ForSkippedRedis()
     {
@@ -170,8 +176,7 @@ internal sealed class Advice(Observation seen)
     {
         "NOSCRIPT" => "On NOSCRIPT, send the script again.",
         "NOGROUP" => "On NOGROUP, create the group again, with XGROUP CREATE and MKSTREAM.",
-        "READONLY" or "EXECABORT" when seen.Had(ProxyMode.ReadOnly) =>
-            Say("The client must replace each connection that leads to a replica.", settings.ReadOnly),
+        "READONLY" or "EXECABORT" when seen.Had(ProxyMode.ReadOnly) => ForReplica(),
         _ => null,
     };
 

@@ -21,7 +21,7 @@ internal sealed class Judge(RecoveryStatus status)
             {
                 return true;
             }
-            return status.IsBack
+            return status.IsBack && !Replica.HidesBehindSecondAddress
                 && !seen.Requests.Any(request => seen.IsUndecided(request) && request.StartedAt < seen.ReturnedAt + status.BackAfter)
                 && status.Writes.IsBalanced;
         }
@@ -33,6 +33,8 @@ internal sealed class Judge(RecoveryStatus status)
     private WaitRules Waits => field ??= new(seen);
 
     private JobRules Jobs => field ??= new(seen);
+
+    private ReplicaRules Replica => field ??= new(seen);
 
     private Advice Advice => field ??= new(seen);
 
@@ -49,8 +51,11 @@ internal sealed class Judge(RecoveryStatus status)
         .Where(queue => queue.HasDropped && !LateReaders.Any(readers => readers.Recovery.Expectation == queue.Worker))
         .Select(queue => queue.DescribeDoubt());
 
-    private IEnumerable<string> FailedRequests =>
-        status.Writes.FindLost().Concat(Statuses.Values.Select(url => url.FindUnserved()).OfType<string>());
+    private IEnumerable<(string Problem, string? Advice)> FailedRequests =>
+    [
+        .. status.Writes.FindLost().Select(problem => (problem, (string?)null)),
+        .. Statuses.Values.Select(url => url.FindUnserved()).OfType<string>().Select(problem => (problem, Advice.ForUnserved())),
+    ];
 
     public ScenarioResult Decide()
     {
@@ -73,7 +78,7 @@ internal sealed class Judge(RecoveryStatus status)
             Summary = Summarize(),
             IsWaitUnmeasured = Waits.IsUnmeasured,
             Recoveries = status.Recoveries,
-            Failures = [.. JoinByAdvice([.. FindFailures(late, worker)]), .. FailedRequests],
+            Failures = [.. JoinByAdvice([.. FindFailures(late, worker), .. FailedRequests])],
             Details = worker is null || seen.ExitCode is not null ? [] : [.. DescribeWork(late).Select(failure => failure.Problem)],
             Remarks = [.. remarks.OfType<Remark>().Distinct()],
         };
@@ -89,7 +94,7 @@ internal sealed class Judge(RecoveryStatus status)
     public IEnumerable<string> FindProblems()
     {
         var late = FindLate().Where(recovery => !status.IsExplainedByBacklog(recovery)).ToList();
-        return FindFailures(late, FindStoppedWorker(late)).Select(failure => failure.Problem).Concat(FailedRequests);
+        return FindFailures(late, FindStoppedWorker(late)).Concat(FailedRequests).Select(failure => failure.Problem);
     }
 
     /// <summary>For the time from the start of <c>--check</c>, with its end as the return, says what has not stayed back.</summary>
@@ -196,6 +201,10 @@ internal sealed class Judge(RecoveryStatus status)
         foreach (var queue in LateReaders.Where(queue => queue.IsProof))
         {
             yield return (queue.Describe(), Advice.ForWorker(queue.Recovery));
+        }
+        if (Replica.HidesBehindSecondAddress)
+        {
+            yield return ("It writes only to the second address, and has not left the replica at the first.", Advice.ForReplica());
         }
     }
 

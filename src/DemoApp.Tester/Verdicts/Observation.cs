@@ -41,6 +41,9 @@ internal sealed record Observation(
     /// <summary>Whether one of the application's lasting processes has exited, while its command may still run.</summary>
     public bool HasLostProcess { get; init; }
 
+    /// <summary>Whether the application has open connections to the first address, and all of them lead to a replica.</summary>
+    public bool ReachesOnlyReplica { get; init; }
+
     /// <summary>When the requests were paused, so that the application could show its own work; null if they were not.</summary>
     public TimeSpan? PausedAt { get; init; }
 

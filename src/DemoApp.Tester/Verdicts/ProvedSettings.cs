@@ -14,7 +14,11 @@ internal sealed class ProvedSettings(Observation seen)
     private readonly Framework? framework = Framework.Find(seen.Baseline);
     private readonly bool hasTimeout = new TimeoutRules(seen).Find() is not null;
 
-    public string? Timeout => Choose(Library.Timeout, framework?.Timeout, Library.Sentinel?.Timeout);
+    public string? Timeout => Choose(ClientTimeout, framework?.Timeout, Library.Sentinel?.Timeout);
+
+    public string? TimeoutChecks => Choose(Library.TimeoutChecks);
+
+    public string? Fallback => Library.Fallback is { } fallback ? $"{fallback} {Library.Page} shows both." : null;
 
     public string? Reconnect => Choose(Library.Reconnect, framework?.Reconnect);
 
@@ -35,6 +39,8 @@ internal sealed class ProvedSettings(Observation seen)
     public string? Switchover => Choose(null, onSentinel: Library.Sentinel?.Switchover);
 
     private ClientLibrary Library => seen.Library;
+
+    private string ClientTimeout => Library.TimeoutChecks is { } checks ? $"{Library.Timeout} with {checks}" : Library.Timeout;
 
     /// <summary>
     /// Drops a setting that begins by repeating the timeout which the application has shown. A pool around that timeout is new advice.
@@ -63,6 +69,11 @@ internal sealed class ProvedSettings(Observation seen)
             return null;
         }
         var setting = seen.Options.UsesSentinel ? onSentinel : forClient;
-        return setting is null ? null : $"In {Library.Name}, use {setting}. A framework on top may spell that differently.";
+        return setting is null ? null : Describe(setting);
     }
+
+    /// <summary>The wire does not show a client's options, and the page's reader may have set them already.</summary>
+    private string Describe(string setting) => Library.Page is { } page
+        ? $"In {Library.Name}, check that you use {setting}.\n{page} shows where that goes."
+        : $"In {Library.Name}, use {setting}. A framework on top may spell that differently.";
 }

@@ -19,7 +19,7 @@ public sealed class FrameworkTests(SideBySide runs)
     [InlineData("bullmq", "In BullMQ, use commandTimeout: 1000, socketTimeout: 1000 for the Queue, but not for the Worker.")]
     [InlineData("celery", "In Celery, use broker_transport_options=")]
     [InlineData("django", "In redis-py, use socket_timeout=1", "dead-connections")]
-    [InlineData("hybridcache", "In StackExchange.Redis, use syncTimeout=400,asyncTimeout=400.")]
+    [InlineData("hybridcache", "In StackExchange.Redis, check that you use syncTimeout=400,asyncTimeout=400 with HeartbeatInterval")]
     [InlineData("sidekiq", "In Sidekiq, use network_timeout: 1.", "outage")]
     [InlineData("signalr", "use protocol=resp3,keepAlive=1,syncTimeout=400,asyncTimeout=400 with ReconnectRetryPolicy = new LinearRetry")]
     [InlineData("socket.io", "In socket.io, use socketTimeout: 1000 for both", "outage")]

@@ -42,11 +42,15 @@ public sealed class SideBySide : IAsyncDisposable
     private readonly SemaphoreSlim slots = new(6);
     private readonly Dictionary<string, Task<TestRun>> runs = [];
 
+    /// <summary>A compiler would take the cores from the runs, so they all wait for it.</summary>
+    private readonly Task compiled = AspNetCorePageTests.CompileAsync(GetRows<AspNetCorePageTests>());
+
     public SideBySide()
     {
         // The longest runs come first.
         Start<ShopUnderTestTests>("examples", ShopUnderTestTests.GetArguments);
         Start<ExampleTests>("examples", ExampleTests.GetArguments);
+        Start<AspNetCorePageTests>("examples", AspNetCorePageTests.GetArguments);
         Start<SentinelTests>("sentinel", SentinelTests.GetArguments);
         Start<FrameworkTests>("frameworks", FrameworkTests.GetArguments);
         Start<QueueTests>("queues", QueueTests.GetArguments);
@@ -68,10 +72,12 @@ public sealed class SideBySide : IAsyncDisposable
     internal async Task WhenAllEndedAsync() =>
         await Task.WhenAll(runs.Values.ToArray<Task>()).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
+    private static IEnumerable<string> GetRows<TTests>() =>
+        SelectedTests.All.Where(test => test.TestClass.Class == typeof(TTests)).SelectMany(NeedsRunAttribute.GetRows).Distinct();
+
     private void Start<TTests>(string folder, Func<string, AppTestCommand, string, string[]> getArguments)
     {
-        var tests = SelectedTests.All.Where(test => test.TestClass.Class == typeof(TTests));
-        foreach (var row in tests.SelectMany(NeedsRunAttribute.GetRows).Distinct())
+        foreach (var row in GetRows<TTests>())
         {
             runs.Add(row, RunAsync(Repository.Output(folder, row, "junit.xml"), row, getArguments));
         }
@@ -80,6 +86,7 @@ public sealed class SideBySide : IAsyncDisposable
     /// <summary>A stall distorts the times, so it causes another attempt, whatever the verdict. A failure alone never does.</summary>
     private async Task<TestRun> RunAsync(string junit, string row, Func<string, AppTestCommand, string, string[]> getArguments)
     {
+        await compiled;
         await slots.WaitAsync();
         try
         {
