@@ -25,6 +25,7 @@ internal sealed class Observer(
         var exchanges = lab.Log.Read(since);
         return new(scenario, lab.Options, baseline, beganAt, returnedAt, lab.Log.Now, exchanges, requests)
         {
+            EarlierRequests = [.. application.Load.Read(application.StartedAt).Where(request => !request.LastedUntil(since))],
             Modes = [.. lab.First.History.Where(step => step.At >= beganAt)],
             Library = ClientLibrary.Find(lab.Log.Library),
             ExitCode = application.ExitCode,

@@ -170,6 +170,20 @@ public sealed class FaultProxyTests : IAsyncLifetime
         Assert.Equal(["", "", "lock:* jobs"], log.Read(default).Select(exchange => string.Join(' ', exchange.Queues)));
     }
 
+    [Fact]
+    public async Task Deletion_IsConfirmedByTheReplyOfAScriptThatOnlyDeletes_AndKeysOfOnePatternDiffer()
+    {
+        using var client = await Client.ConnectAsync(proxy.Port);
+
+        await client.AskAsync(
+            4, "SETNX lock:1 a", "DEL lock:2", "EVAL return(redis.call('del',KEYS[1])) 1 lock:1",
+            "EVAL return(redis.call('incr',KEYS[1])+redis.call('del',KEYS[1])) 1 lock:1");
+
+        var exchanges = log.Read(default);
+        Assert.Equal([false, false, true, false], exchanges.Select(exchange => exchange.HasDeleted));
+        Assert.Equal([true, false, true, true], exchanges.Select(exchange => exchange.KeyHash == exchanges[0].KeyHash));
+    }
+
     [Theory]
     [InlineData(2)]
     [InlineData(3)]

@@ -10,32 +10,44 @@ public sealed class ProbesTests
 {
     private const string Url = "http://app/orders";
 
-    /// <summary>A command that ends in ! has the request's id, and one that begins with ~ comes 0.8 s after the response.</summary>
+    /// <summary>
+    /// A command that ends in ! has the request's id, and one that ends in ? gets an empty reply. One that begins with ~ comes 0.8 s after
+    /// the response. A script names its writes, as in DEL+HSET.
+    /// </summary>
     [Theory]
-    [InlineData("POST", "SETNX lock, SET order, script lock", "SET order")]
+    [InlineData("POST", "SETNX lock, SET order, DEL+ lock", "SET order")]
+    [InlineData("POST", "SETNX order, DEL+HSET order", "SETNX order, script 0 order")]
+    [InlineData("POST", "SETNX order, DEL+ order?", "SETNX order, script 0 order")]
+    [InlineData("POST", "SETNX order!, ~DEL order!", "SETNX order, DEL order")]
     [InlineData("POST", "SETNX order, SET order", "SETNX order, SET order")]
-    [InlineData("POST", "GET order, SET order, DEL page", "SET order, DEL page")]
-    [InlineData("POST", "LPUSH feed, LTRIM feed, PEXPIRE feed", "LPUSH feed")]
+    [InlineData("POST", "GET order?, SET order, DEL page", "SET order, DEL page")]
+    [InlineData("POST", "LPUSH feed, LTRIM feed, PEXPIRE+ feed", "LPUSH feed")]
     [InlineData("POST", "SET order!, ~SET copy!, ~INCR late", "SET order, SET copy")]
-    [InlineData("GET", "GET page, SETNX lock, SET page", "")]
+    [InlineData("POST", "PUBLISH news", "PUBLISH news")]
+    [InlineData("GET", "GET page?, SETNX lock, SET page, SADD tags!", "")]
+    [InlineData("GET", "GET page?, SET page, HSET+HINCRBY stats", "script 0 stats")]
+    [InlineData("GET", "SET seen, GET page?, SET page", "SET seen")]
+    [InlineData("GET", "GET visits, SET visits", "SET visits")]
+    [InlineData("GET", "GET blocked?, SET order", "SET order")]
     [InlineData("GET", "SETNX order", "SETNX order")]
-    [InlineData("GET", "INCR visits, GET visits", "INCR visits")]
-    [InlineData("GET", "LLEN jobs, LPUSH jobs", "LPUSH jobs")]
-    [InlineData("GET", "SCARD ids, SADD ids!", "SADD ids")]
+    [InlineData("GET", "GET visits?, INCR visits", "INCR visits")]
+    [InlineData("GET", "LLEN jobs?, LPUSH jobs, SET order", "LPUSH jobs, SET order")]
     public void Request_OwesItsWrites_ButNoLockTrimOrFill(string method, string commands, string owed)
     {
         var entries = Learn(method, _ => commands).Entries;
 
-        Assert.Equal(owed, string.Join(", ", entries.Where(entry => entry.Min > 0).Select(entry => entry.Write.Name)));
+        Assert.Equal(owed, string.Join(", ", entries.Where(entry => entry.IsFollowed).Select(entry => entry.Write.Name)));
     }
 
-    [Fact]
-    public void Write_ThatOnlyAnIdleServiceMakesEachTime_IsNotOwed_AndIsNamed()
+    [Theory]
+    [InlineData("SET seen")]
+    [InlineData("SET seen!")]
+    public void Write_ThatOnlyAnIdleServiceMakesEachTime_IsNotOwed_AndIsNamed(string write)
     {
-        var ledger = Learn("POST", number => number % 3 == 0 && number < 15 ? "SET order" : "SET order, SET seen");
+        var ledger = Learn("POST", number => number % 3 == 0 && number < 15 ? "SET order" : $"SET order, {write}");
 
-        Assert.Equal("SET order", Assert.Single(ledger.Entries, entry => entry.Min > 0).Write.Name);
-        Assert.Equal("SET seen", Assert.Single(ledger.Unfollowed).Name);
+        Assert.Equal("SET order", Assert.Single(ledger.Entries, entry => entry.IsFollowed).Write.Name);
+        Assert.Equal([("SET seen", BlindSpot.Irregular)], ledger.Unfollowed.Select(write => (write.Write.Name, write.Reason)));
     }
 
     [Fact]
@@ -43,7 +55,7 @@ public sealed class ProbesTests
     {
         RequestSample failed = new(Url, 1, default) { EndedAt = TimeSpan.Zero, Status = 500 };
 
-        var error = Assert.Throws<AppTestException>(() => new Probes(new(["app"]), new([], []), [], [failed], []));
+        var error = Assert.Throws<AppTestException>(() => new Probes(new(["app"]), new([], []), default, [], [failed], []));
 
         Assert.Equal($"{Url} fails without any fault: 500.", error.Message);
     }
@@ -73,18 +85,23 @@ public sealed class ProbesTests
         var writes = exchanges.Select(exchange => exchange.Activity).Distinct()
             .Select(write => new Expectation(write) { IsPrompted = true });
         var options = new AppTestOptions(["app"]) { Requests = new([Url]) { Method = new(method) } };
-        return new Probes(options, new([.. writes], [new(Url, [200])]), requests[..15], requests[15..], exchanges).Complete().Ledger;
+        var baseline = new Baseline([.. writes], [new(Url, [200])]);
+        return new Probes(options, baseline, default, requests[..15], requests[15..], exchanges).Complete().Ledger;
     }
 
     private static Exchange Parse(string line, TimeSpan at, long number)
     {
-        var words = line.Trim('~', '!').Split(' ');
+        var words = line.Trim('~', '!', '?').Split(' ');
         at += line.StartsWith('~') ? Seconds(0.8) : default;
-        return new(new(ActivityKind.Command, words[0] is "script" ? "script 0" : words[0], words[1]), 0, 1, at)
+        var isScript = words[0] is "script" || words[0].Contains('+', StringComparison.Ordinal);
+        return new(new(ActivityKind.Command, isScript ? "script 0" : words[0], words[1]), 0, 1, at)
         {
             RepliedAt = at,
             EndedAt = at,
-            IsWrite = words[0] is not ("GET" or "LLEN" or "SCARD"),
+            IsWrite = words[0] is not ("GET" or "LLEN" or "PUBLISH"),
+            IsEmpty = line.EndsWith('?'),
+            KeyHash = words[1].GetHashCode(StringComparison.Ordinal),
+            ScriptWrites = isScript ? words[0].Split('+', StringSplitOptions.RemoveEmptyEntries) : [],
             IsPush = RedisCommand.IsPush(words[0]),
             IsSetIfAbsent = words[0] is "SETNX",
             Tokens = line.EndsWith('!') ? [number] : [],

@@ -14,6 +14,9 @@ internal sealed record Baseline(IReadOnlyList<Expectation> Expectations, IReadOn
 
     public Ledger Ledger { get; init; } = Ledger.Empty;
 
+    /// <summary>The requests that were sent alone. Their jobs may still wait when a fault begins.</summary>
+    public IReadOnlyList<RequestSample> ProbeRequests { get; init; } = [];
+
     /// <summary>The patterns of the keys that the requests may have written.</summary>
     public IReadOnlyList<string> WrittenKeys { get; init; } = [];
 

@@ -4,147 +4,188 @@ using DemoApp.Tester.Wire;
 namespace DemoApp.Tester.Learning;
 
 /// <summary>
-/// The rules for which writes a request owes. The requests of the watch overlap, so timing does not show which of them caused a command.
-/// Each URL therefore gets a few more requests, one at a time, and the watch only has to confirm what these show.
+/// Learns which writes a request owes. An <c>{id}</c> shows whose a write is. Without one, timing has to show that, and the requests of
+/// the watch overlap. Each URL therefore gets a few more requests, one at a time.
 /// </summary>
 internal sealed class Probes
 {
     private const int PerUrl = 3;
 
+    private readonly AppTestOptions options;
     private readonly Baseline baseline;
-    private readonly List<RequestSample> watched;
+    private readonly TimeSpan from;
     private readonly List<Exchange> applied;
-    private readonly List<ProbeTrace> traces;
+    private readonly List<RequestTrace> traces;
 
     /// <summary>What the application sent between the requests of the watch and the probes.</summary>
     private readonly List<Exchange> background;
 
-    /// <param name="watched">The requests of the watch.</param>
+    /// <param name="from">The start of the watch.</param>
+    /// <param name="requests">All before the probes.</param>
     /// <param name="probes">Those that <see cref="Plan"/> asked for, each with a pause of <see cref="RequestPause.Aftermath"/>.</param>
     /// <param name="exchanges">All since the application's start, in the order in which they were sent.</param>
     /// <exception cref="AppTestException">All probes of a URL have failed.</exception>
     public Probes(
-        AppTestOptions options, Baseline baseline, IEnumerable<RequestSample> watched, List<RequestSample> probes,
+        AppTestOptions options, Baseline baseline, TimeSpan from, IReadOnlyList<RequestSample> requests, List<RequestSample> probes,
         IEnumerable<Exchange> exchanges)
     {
         if (probes.GroupBy(probe => probe.Url).FirstOrDefault(ofUrl => !ofUrl.Any(probe => probe.Succeeded)) is { } failed)
         {
             throw new AppTestException($"{failed.Key} fails without any fault: {failed.Last().Outcome}.");
         }
-        this.baseline = baseline;
-        this.watched = [.. watched.Where(request => request.Succeeded)];
+        (this.options, this.baseline, this.from) = (options, baseline, from);
         applied = [.. exchanges.Where(exchange => exchange is { WasApplied: true, Cluster: 0, IsToSentinel: false })];
-        var quietFrom = RequestPause.FindQuietStart(this.watched, options.MaxWait);
-        background = applied.FindAll(exchange => exchange.SentAt >= quietFrom && exchange.SentAt < probes.FirstOrDefault()?.StartedAt);
-        var isGet = options.Requests.EffectiveMethod == HttpMethod.Get;
-        traces = [.. probes.Where(probe => probe.Succeeded).Select(probe => Trace(probe, probes, isGet))];
+        var (quietFrom, quietUntil) = (RequestPause.FindQuietStart(requests, options.MaxWait), probes.FirstOrDefault()?.StartedAt);
+        background = applied.FindAll(exchange => exchange.SentAt >= quietFrom && exchange.SentAt < (quietUntil ?? TimeSpan.MaxValue));
+        traces = [.. requests.Union(probes).Where(request => request.Succeeded).Select(request => Trace(request, probes))];
     }
 
     /// <summary>Returns the URL of each probe. An application whose requests write nothing needs none.</summary>
     public static IEnumerable<string> Plan(Baseline baseline)
     {
-        var writes = baseline.WrittenKeys is not [] || baseline.Urls.Any(url => url.WritesTokens);
+        var writes = baseline.WrittenKeys is not [] || baseline.Urls.Any(url => url.WritesTokens)
+            || baseline.Expectations.Any(expected => expected.IsPrompted && RedisCommand.IsPublish(expected.Activity.Command));
         return writes ? baseline.Urls.SelectMany(url => Enumerable.Repeat(url.Url, PerUrl)) : [];
     }
 
     /// <summary>Returns the baseline with its ledger.</summary>
     public Baseline Complete()
     {
-        var writes = baseline.Expectations.Where(expected => expected.IsPrompted && applied.Find(expected.Matches) is { IsWrite: true });
-        var entries = writes.SelectMany(Learn).ToList();
-        var unfollowed = writes.Where(write => !write.IsWorker && !IsAccountedFor(write, entries));
+        if (baseline.Urls is [])
+        {
+            return baseline with { UnreadPushes = [.. FindUnreadPushes([])] };
+        }
+        List<LedgerEntry> entries = [];
+        List<(Expectation, Excuse)> excused = [];
+        List<(Expectation, BlindSpot)> unfollowed = [];
+        foreach (var write in FindWrites())
+        {
+            if (RequestTrace.FindExcuseOfCommand(applied.First(write.Matches)) is { } excuse)
+            {
+                excused.Add((write, excuse));
+                continue;
+            }
+            var ofWrite = Learn(write);
+            entries.AddRange(ofWrite);
+            excused.AddRange(ofWrite.Select(entry => entry.Excuse).OfType<Excuse>().Distinct().Select(reason => (write, reason)));
+            if (ofWrite is [] || ofWrite.Exists(entry => entry is { IsFollowed: false, Excuse: null }))
+            {
+                unfollowed.Add((write, FindBlindSpot(write)));
+            }
+        }
         return baseline with
         {
-            Ledger = new(entries, [.. unfollowed]),
-            Urls = [.. baseline.Urls.Select(url => url with { MayLoseTokens = HasOnlyExemptTokens(url) })],
+            Ledger = new(entries, excused, unfollowed),
+            ProbeRequests = [.. traces.Where(trace => trace.IsProbe).Select(trace => trace.Request)],
+            Urls = [.. baseline.Urls.Select(url => url with { MayLoseTokens = HasOnlyExcusedTokens(url) })],
             UnreadPushes = [.. FindUnreadPushes(entries)],
         };
     }
 
-    /// <summary>A write with the request's <c>{id}</c> belongs to it however late it comes.</summary>
-    private ProbeTrace Trace(RequestSample probe, List<RequestSample> probes, bool isGet)
+    /// <summary>Returns why the requests may lose such commands; null if they caused none, or one that has no excuse.</summary>
+    private static Excuse? FindExcuse(IEnumerable<RequestTrace> traces, Func<RequestTrace, Exchange, bool> isWanted)
     {
-        var nextAt = probes.Find(next => next.StartedAt > probe.StartedAt)?.StartedAt;
-        var until = new[] { probe.EndedAt + RequestPause.Aftermath, nextAt }.Min();
-        var later = applied.FindAll(exchange => !exchange.IsFromWorker && exchange.SentAt >= probe.StartedAt);
-        var commands = later.FindAll(exchange => exchange.SentAt < until || exchange.Tokens.Contains(probe.Number));
-        return new(probe, commands, later.Find(MayHandOver)?.EndedAt, isGet);
+        var excuses = traces.SelectMany(trace => trace.Commands.Where(write => isWanted(trace, write)).Select(trace.FindExcuse)).ToList();
+        return excuses.Contains(null) ? null : excuses.FirstOrDefault();
     }
 
-    /// <summary>Whether a worker or a subscriber on the application's own port may act on it. Some workers poll without popping.</summary>
-    private bool MayHandOver(Exchange command)
+    /// <summary>A write with the request's <c>{id}</c> belongs to it, whoever sends it and however late.</summary>
+    private RequestTrace Trace(RequestSample request, List<RequestSample> probes)
     {
-        if (command.IsPush || command.IsPublish)
+        var isProbe = probes.Contains(request);
+        var nextAt = probes.Find(next => next.StartedAt > request.StartedAt)?.StartedAt;
+        var until = new[] { request.EndedAt + RequestPause.Aftermath, nextAt }.Min();
+        var commands = applied.FindAll(command => command.Tokens.Contains(request.Number) || FollowsProbe(command));
+        var takes = applied.FindAll(take => take.Taken.Contains(request.Number));
+        return new(request, commands, options.Requests.EffectiveMethod == HttpMethod.Get, isProbe)
         {
-            return applied.Exists(other => !other.IsFromWorker && Delivers(other)) || IsPolled();
-        }
-        return command is { IsWrite: true, IsFetch: false } && IsPolled();
+            TakenAt = takes.Min(take => take.EndedAt),
+            HandOverAt = takes.Where(take => !take.IsFromWorker).Concat(commands.Where(HandsOver)).Min(command => command.EndedAt),
+        };
 
-        bool Delivers(Exchange other) => other.Taken is not [] || (other.GotJob && IsWorkers(other))
-            || (command.IsPublish && other.Activity.Kind == ActivityKind.Subscription);
-
-        bool IsWorkers(Exchange fetch) => baseline.Workers.Any(worker => worker.IsSameJob(fetch));
-
-        bool IsPolled() => baseline.Workers.Any(worker => worker.Activity.Worker == 0 && worker.Queues.Contains(command.Activity.Target))
-            || background.Exists(read => read.ReadsKey && !read.IsFromWorker && read.Activity.Target == command.Activity.Target);
+        // A blocking read begins before the request whose job it gets.
+        bool FollowsProbe(Exchange command) => isProbe && command is { Tokens: [], IsFromWorker: false }
+            && (command.IsFetch ? command.LastedUntil(request.StartedAt) : command.SentAt >= request.StartedAt) && command.SentAt < until;
     }
 
-    private IEnumerable<LedgerEntry> Learn(Expectation write)
+    /// <summary>Whether the command has brought a job or a message to the application's own port, even one without an id.</summary>
+    private bool HandsOver(Exchange command) => command switch
     {
-        var entries = traces.GroupBy(trace => trace.Request.Url).Select(ofUrl => Measure(write, [.. ofUrl]))
-            .Where(entry => entry.Max > 0).ToList();
-        if (CanBeCounted(write, entries))
+        { Tokens: not [] } => false,
+        { IsPublish: true, IsEmpty: false } =>
+            baseline.Expectations.Any(expected => expected.Activity is { Kind: ActivityKind.Subscription, Worker: 0 }),
+        _ => command.GotJob && IsWorkers(command),
+    };
+
+    private bool IsWorkers(Exchange fetch) => baseline.Workers.Any(worker => worker.IsSameJob(fetch));
+
+    /// <summary>Returns each write since the start of the watch, also a rare one, but no worker's fetch.</summary>
+    private List<Expectation> FindWrites()
+    {
+        var learned = baseline.Expectations.Where(expected => expected.Kind != ActivityKind.Delivery).ToList();
+        var writes = applied.Where(exchange => exchange.SentAt >= from && (exchange.IsWrite || exchange.IsPublish))
+            .Where(write => write.IsWork || options.Ignored.Any(write.Activity.HasName))
+            .Where(write => write.IsPush || write.Tokens is not [] || !IsWorkers(write))
+            .DistinctBy(write => write.Activity).ToList();
+        var rare = writes.Where(write => !learned.Exists(expected => expected.Matches(write)));
+        return [.. learned.Where(expected => writes.Exists(expected.Matches)), .. rare.Select(write => new Expectation(write.Activity))];
+    }
+
+    /// <summary>Returns an entry for each URL whose requests were seen to cause the write.</summary>
+    private List<LedgerEntry> Learn(Expectation write)
+    {
+        var entries = traces.GroupBy(trace => trace.Request.Url).Where(ofUrl => ofUrl.Any(trace => trace.Commands.Exists(write.Matches)))
+            .Select(ofUrl => Measure(write, [.. ofUrl])).ToList();
+        return CanBeCounted(write, entries) ? entries : entries.ConvertAll(entry => entry with { Min = 0 });
+    }
+
+    private LedgerEntry Measure(Expectation write, List<RequestTrace> ofUrl)
+    {
+        var probes = ofUrl.FindAll(trace => trace.IsProbe);
+        var owed = probes.Select(probe => probe.Commands.Where(write.Matches).Where(probe.AddsToTotal).Sum(exchange => exchange.Count));
+        var caused = probes.Select(probe => probe.Commands.Where(write.Matches).Sum(exchange => exchange.Count));
+        // A worker with a backlog has not reached the probes' jobs yet, so the first jobs stand in for them.
+        var excuse = FindExcuse(probes, IsWrite) ?? FindExcuse(ofUrl.Take(PerUrl), IsWrite);
+        return new(ofUrl[0].Request.Url, write, owed.DefaultIfEmpty().Min(), caused.DefaultIfEmpty().Max())
         {
-            return entries;
-        }
-        return entries.Select(entry => entry with { Min = entry.HasToken ? 1 : 0 });
-    }
+            Excuse = excuse,
+            Trail = excuse is null ? TokenTrail.Learn(write, ofUrl, from, traces[^1].Request.EndedAt!.Value) : null,
+        };
 
-    private LedgerEntry Measure(Expectation write, List<ProbeTrace> ofUrl)
-    {
-        var url = ofUrl[0].Request.Url;
-        var min = ofUrl.Min(trace => FindOwed(trace).Sum(exchange => exchange.Count));
-        var max = ofUrl.Max(trace => trace.Commands.Where(write.Matches).Sum(exchange => exchange.Count));
-        var tokens = applied.Where(write.Matches).SelectMany(exchange => exchange.Tokens).ToHashSet();
-        var hasToken = ofUrl.Exists(trace => FindOwed(trace).Any(trace.HasToken))
-            && watched.TrueForAll(request => request.Url != url || tokens.Contains(request.Number));
-        return new(url, write, hasToken ? Math.Max(min, 1) : min, max) { HasToken = hasToken };
-
-        IEnumerable<Exchange> FindOwed(ProbeTrace trace) =>
-            trace.Commands.Where(exchange => write.Matches(exchange) && trace.IsOwn(exchange) && !trace.IsExempt(exchange));
+        bool IsWrite(RequestTrace trace, Exchange exchange) => write.Matches(exchange);
     }
 
     /// <summary>A total shows nothing if a timer or a worker adds to it, or if it fell short while Redis was healthy.</summary>
     private bool CanBeCounted(Expectation write, List<LedgerEntry> entries)
     {
-        if (write.IsOwn || write.Queues is not [] || background.Exists(write.Matches))
-        {
-            return false;
-        }
-        var requests = watched.Union(traces.Select(trace => trace.Request)).ToList();
+        var requests = traces.Select(trace => trace.Request).Where(request => request.StartedAt >= from).ToList();
         var owed = entries.Sum(entry => entry.Min * requests.Count(request => request.Url == entry.Url));
-        var from = requests[0].StartedAt - WireLog.Resolution;
-        return applied.Where(exchange => write.Matches(exchange) && exchange.SentAt >= from).Sum(exchange => exchange.Count) >= owed;
+        var written = applied.Where(exchange => write.Matches(exchange) && exchange.SentAt >= requests[0].StartedAt - WireLog.Resolution);
+        return !IsBackground(write) && written.Sum(exchange => exchange.Count) >= owed;
     }
 
-    /// <summary>Whether each URL that causes the write either owes it or may lose it.</summary>
-    private bool IsAccountedFor(Expectation write, List<LedgerEntry> entries)
+    private bool IsBackground(Expectation write) => write.IsOwn || background.Exists(write.Matches);
+
+    private BlindSpot FindBlindSpot(Expectation write)
     {
-        var ofWrite = entries.FindAll(entry => entry.Write == write);
-        return ofWrite is not [] && ofWrite.TrueForAll(entry => entry.Min > 0 || AreExempt(entry.Url, (_, other) => write.Matches(other)));
+        if (write.Activity.Worker > 0)
+        {
+            return BlindSpot.Worker;
+        }
+        if (traces.Exists(trace => trace.Commands.Exists(command => write.Matches(command) && trace.MayBeWorkers(command))))
+        {
+            return BlindSpot.SharedPort;
+        }
+        return IsBackground(write) ? BlindSpot.Background : BlindSpot.Irregular;
     }
 
-    private bool HasOnlyExemptTokens(UrlBaseline url) => AreExempt(url.Url, (trace, exchange) => trace.HasToken(exchange));
-
-    /// <summary>Whether the URL's probes caused such commands, and may lose all of them.</summary>
-    private bool AreExempt(string url, Func<ProbeTrace, Exchange, bool> isWanted)
+    private bool HasOnlyExcusedTokens(UrlBaseline url)
     {
-        var answers = traces.Where(trace => trace.Request.Url == url)
-            .SelectMany(trace => trace.Commands.Where(exchange => isWanted(trace, exchange)).Select(trace.IsExempt)).ToList();
-        return answers is not [] && !answers.Contains(false);
+        var probes = traces.Where(trace => trace.IsProbe && trace.Request.Url == url.Url);
+        return FindExcuse(probes, (probe, write) => probe.HasToken(write)) is not null;
     }
 
-    /// <summary>Beside a worker that takes jobs, a push that no request owes is more likely that worker's result or bookkeeping.</summary>
+    /// <summary>Beside a worker that takes jobs, a push that no request makes is more likely that worker's result or bookkeeping.</summary>
     private IEnumerable<Exchange> FindUnreadPushes(List<LedgerEntry> entries)
     {
         var pushes = baseline.UnreadPushes;
@@ -152,6 +193,7 @@ internal sealed class Probes
         {
             return pushes;
         }
-        return pushes.Where(push => entries.Exists(entry => entry.Min > 0 && entry.Write.Matches(push)));
+        var own = entries.FindAll(entry => entry is { Min: > 0 } or { Trail.IsSurelyOwn: true });
+        return pushes.Where(push => own.Exists(entry => entry.Write.Matches(push)));
     }
 }

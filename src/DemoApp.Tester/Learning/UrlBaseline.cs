@@ -10,7 +10,7 @@ internal sealed record UrlBaseline(string Url, IReadOnlyList<int> Statuses)
     /// <summary>The limits have room for a page that is faster than this.</summary>
     private static readonly TimeSpan MinLatency = TimeSpan.FromSeconds(0.5);
 
-    /// <summary>Whether most of its requests cause a command, be it only PING.</summary>
+    /// <summary>Whether most of its requests cause a command, be it only PING or a later write of their <c>{id}</c>.</summary>
     public bool UsesRedis { get; init; } = true;
 
     public bool OnlyPings { get; init; }
@@ -49,13 +49,14 @@ internal sealed record UrlBaseline(string Url, IReadOnlyList<int> Statuses)
         var sendsCommands = MostCause(served, commands);
         var pings = MostCause(served, exchanges.FindAll(exchange => exchange.Activity.Command is "PING"));
         var tokens = exchanges.SelectMany(exchange => exchange.Tokens).ToHashSet();
+        // The writes of the latest requests may still be in a queue of the application's.
+        var writesTokens = served.Take((served.Count + 1) / 2).All(request => tokens.Contains(request.Number));
         return new(served[0].Url, [.. served.Select(request => request.Status!.Value).Distinct().Order()])
         {
-            UsesRedis = sendsCommands || pings,
-            OnlyPings = pings && !sendsCommands,
+            UsesRedis = sendsCommands || pings || writesTokens,
+            OnlyPings = pings && !sendsCommands && !writesTokens,
             Latency = FindLatency(served),
-            // The writes of the latest requests may still be in a queue of the application's.
-            WritesTokens = served.Take((served.Count + 1) / 2).All(request => tokens.Contains(request.Number)),
+            WritesTokens = writesTokens,
         };
     }
 

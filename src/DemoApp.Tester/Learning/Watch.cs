@@ -103,7 +103,7 @@ internal sealed class Watch(AppTestOptions options, TimeSpan servedAt, string se
     /// <param name="probes">The requests that <see cref="Probes.Plan"/> asked for.</param>
     /// <exception cref="AppTestException">All probes of a URL have failed.</exception>
     public Baseline AddLedger(IReadOnlyList<Exchange> exchanges, IEnumerable<RequestSample> requests, List<RequestSample> probes) =>
-        new Probes(options, Baseline, requests.Where(request => request.StartedAt >= watchedFrom), probes, exchanges).Complete();
+        new Probes(options, Baseline, watchedFrom!.Value, [.. requests], probes, exchanges).Complete();
 
     /// <returns>Why the requests must go on; null when the application has done the same for the length of <c>--learn</c>.</returns>
     private string? LearnSteadyWork(

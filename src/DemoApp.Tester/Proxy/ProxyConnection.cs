@@ -228,8 +228,11 @@ internal sealed class ProxyConnection(Socket socket, int worker, FaultProxy prox
         }
         var error = FindError(command);
         var isWrite = scripts.MayHave(command, CommandFlags.Write);
-        var tokens = isWrite || command.Name is "PUBLISH" or "SPUBLISH" ? RequestToken.Find(frame) : [];
-        conversation.OnRequest(command, new(!isSilent, isWrite, scripts.Pops(command), tokens, error, scripts.Pushes(command)));
+        var tokens = isWrite || RedisCommand.IsPublish(command.Name) ? RequestToken.Find(frame) : [];
+        conversation.OnRequest(command, new(!isSilent, isWrite, scripts.Pops(command), tokens, error, scripts.Pushes(command))
+        {
+            ScriptWrites = scripts.FindWrites(command),
+        });
 
         if (error is { OnlyIfScriptWrites: false })
         {

@@ -65,13 +65,17 @@ internal sealed partial class ScriptCache(CommandFlags flags)
     }
 
     /// <summary>Whether it runs a script whose source names a command that takes an element from a queue.</summary>
-    public bool Pops(RedisCommand command) => RunsScriptWith(command, RedisCommand.IsPop);
+    public bool Pops(RedisCommand command) => GetWords(command).Any(RedisCommand.IsPop);
 
     /// <inheritdoc cref="Exchange.IsPush"/>
-    public bool Pushes(RedisCommand command) => RedisCommand.IsPush(command.Name) || RunsScriptWith(command, RedisCommand.IsPush);
+    public bool Pushes(RedisCommand command) => RedisCommand.IsPush(command.Name) || GetWords(command).Any(RedisCommand.IsPush);
 
-    private bool RunsScriptWith(RedisCommand command, Func<string, bool> isWanted) =>
-        command.RunsWritableScript && sources.TryGetValue(command.Digest ?? "", out var source) && source.Words.Any(isWanted);
+    /// <inheritdoc cref="Exchange.ScriptWrites"/>
+    public string[] FindWrites(RedisCommand command) =>
+        [.. GetWords(command).Where(word => flags.Has(word, CommandFlags.Write) || RedisCommand.IsPublish(word))];
+
+    private string[] GetWords(RedisCommand command) =>
+        command.RunsWritableScript && sources.TryGetValue(command.Digest ?? "", out var source) ? source.Words : [];
 
     private static string[] FindQuotedWords(string script) =>
         [.. QuotedWord().Matches(script).Select(word => word.Groups[1].Value.ToUpperInvariant()).Distinct()];

@@ -11,7 +11,7 @@ internal sealed class GapRules(Observation seen)
         .Select(url => new Doubt(
             $"{url.Url} is served without Redis.",
             "Use a URL that needs Redis for each request; {n} in --url or --data is a counter that defeats a cache. "
-            + "A worker needs no --url."));
+            + "If it writes later, in batches, put {id} into the request. A worker needs no --url."));
 
     /// <param name="afterBacklog">The work that is late, perhaps only because a worker's backlog has ended.</param>
     public IEnumerable<Remark> Find(IReadOnlyList<Recovery> afterBacklog)

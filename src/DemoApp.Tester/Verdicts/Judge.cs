@@ -86,8 +86,11 @@ internal sealed class Judge(RecoveryStatus status)
         {
             return result;
         }
-        var last = (Remark?)new GapRules(seen).FindUnusualAllowance() ?? status.Writes.DescribeCoverage();
-        return last is null ? result : result with { Remarks = [.. result.Remarks, last] };
+        if (new GapRules(seen).FindUnusualAllowance() is { } doubt)
+        {
+            return result with { Remarks = [.. result.Remarks, doubt] };
+        }
+        return result with { Remarks = [.. result.Remarks, .. new CoverageRules(status).Describe()] };
     }
 
     /// <summary>Returns the failures without their advice.</summary>

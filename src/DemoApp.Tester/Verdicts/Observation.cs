@@ -21,6 +21,9 @@ internal sealed record Observation(
     /// <summary>How long <see cref="LeadIn"/> lasted on this observation's clock. A stall makes it shorter in run time.</summary>
     public TimeSpan ActualLeadIn { get; init; } = LeadIn;
 
+    /// <summary>The requests that had ended before the lead-in. A worker may only now take their jobs.</summary>
+    public IReadOnlyList<RequestSample> EarlierRequests { get; init; } = [];
+
     /// <summary>The changes of the first address's mode, from the fault on.</summary>
     public IReadOnlyList<(TimeSpan At, ProxyMode Mode)> Modes { get; init; } = [];
 

@@ -52,7 +52,7 @@ internal sealed class RecoveryStatus
     public TimeSpan? BackAfter => recoveries.TrueForAll(recovery => recovery.After is not null)
         ? recoveries.Select(recovery => recovery.After).DefaultIfEmpty(TimeSpan.Zero).Max() : null;
 
-    public LedgerRules Writes => field ??= new(Seen, recoveries, BackAfter);
+    public LedgerRules Writes => field ??= new(Seen, BackAfter);
 
     /// <summary>Whether all else is back, and the requests must pause, because their commands hide a worker's or a loss.</summary>
     public bool NeedsPause => WorkNeedsPause || (IsBack && Writes.NeedsPause);

@@ -1,5 +1,6 @@
 using DemoApp.Tester.Learning;
 using DemoApp.Tester.Requests;
+using DemoApp.Tester.Wire;
 
 namespace DemoApp.Tester.Verdicts;
 
@@ -11,24 +12,54 @@ internal sealed class TokenRules(Observation seen, UrlBaseline url, TimeSpan jud
 
     private readonly HashSet<long> written = [.. seen.Exchanges.Where(exchange => exchange.WasApplied).SelectMany(write => write.Tokens)];
 
-    private List<RequestSample> Accepted => requests.FindAll(request => request.StartedAt < judgedUntil && url.IsAccepted(request));
+    private readonly List<LedgerEntry> owed =
+        [.. seen.Baseline.Ledger.Entries.Where(entry => entry.Url == url.Url && entry.Trail is not null)];
+
+    /// <summary>Whether Redis has each id in each write, also those of the jobs that still wait.</summary>
+    public bool IsBalanced => FindLost() is null && owed.TrueForAll(entry => !FindIncomplete(entry).Any());
+
+    private List<RequestSample> Accepted =>
+        field ??= requests.FindAll(request => request.StartedAt < judgedUntil && url.IsAccepted(request));
 
     private bool IsGet => seen.Options.Requests.EffectiveMethod == HttpMethod.Get;
 
-    /// <summary>A request that was accepted must have its <c>{id}</c> in each write that it owes, and in at least one.</summary>
+    /// <summary>What took a job or a message early enough for the worker to have finished it.</summary>
+    private List<Exchange> Takes =>
+        field ??= [.. seen.Exchanges.Where(take => take.Taken is not [] && take.EndedAt < seen.ReturnedAt + seen.BackWithin)];
+
+    /// <summary>A request that was accepted must have its <c>{id}</c> in each write that it surely makes, and in at least one.</summary>
     public string? FindLost()
     {
         if (url.MayLoseTokens)
         {
             return null;
         }
-        var owed = seen.Baseline.Ledger.Entries.Where(entry => entry.Url == url.Url && entry.HasToken).Select(entry => entry.Write);
-        if (owed.MaxBy(CountMissing) is { } write && CountMissing(write) > CountMissing(written))
+        var own = owed.Where(entry => entry.Trail!.IsSurelyOwn).Select(entry => entry.Write);
+        if (own.MaxBy(CountMissing) is { } write && CountMissing(write) > CountMissing(written))
         {
             return $"{DescribeLost(CountMissing(write), $" in {write.Name}")} If this write may be lost, add --ignore '{write.Name}'.";
         }
         var hint = IsGet ? " If these writes only fill a cache, use {n} in place of {id}." : "";
         return CountMissing(written) == 0 ? null : DescribeLost(CountMissing(written), "") + hint;
+    }
+
+    /// <summary>Any other write may be a worker's, which no response has promised. A job that nobody took owes none yet.</summary>
+    public Doubt? FindMissing()
+    {
+        var taken = Takes.SelectMany(take => take.Taken).ToHashSet();
+        if (owed.MaxBy(CountOverdue) is not { } worst || CountOverdue(worst) == 0)
+        {
+            return null;
+        }
+        var times = worst.Trail!.Count > 1 ? $" {worst.Trail.Count} times" : "";
+        return new(
+            $"Writes are missing: {worst.Write.Name} had each {{id}} of {url.Url}{times} before the fault, "
+            + $"but not those of {Wording.Count(CountOverdue(worst), "accepted request")}.",
+            "Whoever sends it, such as a worker, must retry it after an error. "
+            + $"If this write may be lost, add --ignore '{worst.Write.Name}'.");
+
+        int CountOverdue(LedgerEntry entry) =>
+            FindIncomplete(entry).Count(request => !entry.Trail!.FollowsJob || taken.Contains(request.Number));
     }
 
     public IEnumerable<Cost?> FindCosts() =>
@@ -40,8 +71,26 @@ internal sealed class TokenRules(Observation seen, UrlBaseline url, TimeSpan jud
 
     private int CountMissing(HashSet<long> tokens) => Accepted.Count(request => !tokens.Contains(request.Number));
 
-    private int CountMissing(Expectation write) =>
-        CountMissing([.. seen.Exchanges.Where(sent => sent.WasApplied && write.Matches(sent)).SelectMany(sent => sent.Tokens)]);
+    private int CountMissing(Expectation write) => CountMissing([.. FindTokens(write)]);
+
+    private IEnumerable<long> FindTokens(Expectation write) =>
+        seen.Exchanges.Where(sent => sent.WasApplied && write.Matches(sent)).SelectMany(sent => sent.Tokens);
+
+    /// <summary>Returns the accepted requests whose id is in fewer such writes than it was before the fault.</summary>
+    private IEnumerable<RequestSample> FindIncomplete(LedgerEntry entry)
+    {
+        var counts = FindTokens(entry.Write).CountBy(token => token).ToDictionary();
+        var backlog = entry.Trail is { FollowsJob: true, IsSurelyOwn: false } ? FindBacklog() : [];
+        return Accepted.Concat(backlog).Where(request => counts.GetValueOrDefault(request.Number) < entry.Trail!.Count);
+    }
+
+    /// <summary>Returns the older requests whose jobs a worker has fetched only in this scenario.</summary>
+    private IEnumerable<RequestSample> FindBacklog()
+    {
+        var fetched = Takes.Where(take => take.IsFetch).SelectMany(fetch => fetch.Taken).ToHashSet();
+        return seen.Baseline.ProbeRequests.Union(seen.EarlierRequests).Union(seen.Requests.Where(request => !seen.Covers(request)))
+            .Where(request => request.Url == url.Url && url.IsAccepted(request) && fetched.Contains(request.Number));
+    }
 
     private Cost? FindUncached() => CountMissing(written) == 0 ? null : new(
         $"It served {Wording.Count(CountMissing(written), "request")} without storing the {{id}}. "

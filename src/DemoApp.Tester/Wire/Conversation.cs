@@ -6,7 +6,11 @@ internal sealed record PendingRequest(RedisCommand Command, long Id, TimeSpan Se
 
 /// <summary>What the proxy knows about a request, and does with it.</summary>
 /// <param name="Pops">Whether it is a script that takes elements from a queue.</param>
-internal sealed record Handling(bool IsForwarded, bool IsWrite, bool Pops, long[] Tokens, InjectedError? Error, bool Pushes = false);
+internal sealed record Handling(bool IsForwarded, bool IsWrite, bool Pops, long[] Tokens, InjectedError? Error, bool Pushes = false)
+{
+    /// <inheritdoc cref="Exchange.ScriptWrites"/>
+    public string[] ScriptWrites { get; init; } = [];
+}
 
 /// <summary>Matches one connection's replies to its requests, through pipelines, transactions and pub/sub, and logs the outcome.</summary>
 internal sealed class Conversation(WireLog log, int cluster, int node = 0, int worker = 0)
@@ -59,7 +63,9 @@ internal sealed class Conversation(WireLog log, int cluster, int node = 0, int w
                 IsForwarded = handling.IsForwarded,
                 IsWrite = handling.IsWrite,
                 IsSetIfAbsent = command.IsSetIfAbsent,
+                KeyHash = command.KeyHash,
                 IsPush = handling.Pushes,
+                ScriptWrites = handling.ScriptWrites,
                 ScriptKeys = handling.Pushes ? command.ScriptKeys : [],
                 Tokens = handling.Tokens,
                 Queues = command.FindQueues(handling.Pops),

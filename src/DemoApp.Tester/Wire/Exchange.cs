@@ -18,6 +18,12 @@ internal sealed record Exchange(Activity Activity, int Cluster, int Connection, 
     /// <summary>Whether it sets its key only if there is none, as a lock does.</summary>
     public bool IsSetIfAbsent { get; init; }
 
+    /// <summary>Tells apart the first keys of commands that have the same pattern.</summary>
+    public int KeyHash { get; init; }
+
+    /// <summary>The commands that write or publish, and that its script's source names. It has none if that source is unknown.</summary>
+    public IReadOnlyList<string> ScriptWrites { get; init; } = [];
+
     /// <summary>The patterns of all keys of a script that pushes.</summary>
     public IReadOnlyList<string> ScriptKeys { get; init; } = [];
 
@@ -70,18 +76,19 @@ internal sealed record Exchange(Activity Activity, int Cluster, int Connection, 
 
     public bool IsScript => Activity.Command is "FCALL" || Activity.Command.StartsWith("script ", StringComparison.Ordinal);
 
-    public bool IsPublish => Activity.Command is "PUBLISH" or "SPUBLISH";
+    public bool IsPublish => RedisCommand.IsPublish(Activity.Command);
 
     /// <summary>Whether it only keeps a key alive or short.</summary>
-    public bool IsUpkeep => Activity.Command
-        is "EXPIRE" or "PEXPIRE" or "EXPIREAT" or "PEXPIREAT" or "HEXPIRE" or "HPEXPIRE" or "HEXPIREAT" or "HPEXPIREAT"
-        or "GETEX" or "HGETEX" or "LTRIM" or "XTRIM" or "ZREMRANGEBYRANK" or "ZREMRANGEBYSCORE";
+    public bool IsUpkeep => RunsOnly(RedisCommand.IsUpkeep);
 
-    /// <summary>Whether its reply tells what its key holds.</summary>
-    public bool ReadsKey => IsWork && (Activity.Command is "GETEX" or "HGETEX" || !(IsWrite || IsPublish));
+    /// <summary>Whether it pushes, publishes or counts, so that no later write makes up for its loss.</summary>
+    public bool IsEvent => Calls.Any(name => RedisCommand.IsPush(name) || RedisCommand.IsPublish(name) || RedisCommand.IsIncrement(name));
 
-    /// <summary>Libraries release a lock with a script, which first checks its owner.</summary>
-    public bool MayDelete => IsScript || Activity.Command is "DEL" or "UNLINK" or "GETDEL" or "DELEX" or "DELIFEQ";
+    /// <summary>Whether it has read its key, and found nothing.</summary>
+    public bool IsMiss => IsWork && IsEmpty && (Activity.Command is "GETEX" or "HGETEX" || !(IsWrite || IsPublish));
+
+    /// <summary>Whether its reply confirms a deletion. Libraries release a lock with a script that writes nothing else.</summary>
+    public bool HasDeleted => Succeeded && !IsEmpty && RunsOnly(RedisCommand.IsDelete);
 
     public bool IsFetch => Queues is not [];
 
@@ -95,6 +102,10 @@ internal sealed record Exchange(Activity Activity, int Cluster, int Connection, 
     /// <summary>The first word of the error, such as READONLY.</summary>
     public string? ErrorCode => Error?.Split(' ', 2)[0];
 
+    private IReadOnlyList<string> Calls => IsScript ? ScriptWrites : [Activity.Command];
+
     /// <summary>Whether it ended at that time or later, or has not ended yet.</summary>
     public bool LastedUntil(TimeSpan time) => IsOpen || EndedAt >= time;
+
+    private bool RunsOnly(Func<string, bool> isWanted) => Calls is not [] && Calls.All(isWanted);
 }

@@ -60,6 +60,17 @@ internal sealed partial class RedisCommand
     public bool IsSetIfAbsent =>
         Name is "SETNX" || (Name is "SET" && words.Skip(3).Any(word => word.Text.Equals("NX", StringComparison.OrdinalIgnoreCase)));
 
+    /// <inheritdoc cref="Exchange.KeyHash"/>
+    public int KeyHash
+    {
+        get
+        {
+            var hash = default(HashCode);
+            hash.AddBytes(FindKeys().FirstOrDefault()?.Bytes);
+            return hash.ToHashCode();
+        }
+    }
+
     /// <summary>The patterns of a script's keys; none for another command.</summary>
     public string[] ScriptKeys => Digest is null ? [] : [.. FindKeys().Select(key => Activity.ToPattern(key.Text))];
 
@@ -107,6 +118,17 @@ internal sealed partial class RedisCommand
     }
 
     public static bool IsPush(string name) => name is "LPUSH" or "RPUSH" or "XADD";
+
+    public static bool IsPublish(string name) => name is "PUBLISH" or "SPUBLISH";
+
+    public static bool IsIncrement(string name) =>
+        name is "INCR" or "INCRBY" or "INCRBYFLOAT" or "DECR" or "DECRBY" or "HINCRBY" or "HINCRBYFLOAT" or "ZINCRBY";
+
+    public static bool IsDelete(string name) => name is "DEL" or "UNLINK" or "GETDEL" or "DELEX" or "DELIFEQ";
+
+    public static bool IsUpkeep(string name) => name
+        is "EXPIRE" or "PEXPIRE" or "EXPIREAT" or "PEXPIREAT" or "HEXPIRE" or "HPEXPIRE" or "HEXPIREAT" or "HPEXPIREAT"
+        or "GETEX" or "HGETEX" or "LTRIM" or "XTRIM" or "ZREMRANGEBYRANK" or "ZREMRANGEBYSCORE";
 
     public static bool IsPop(string name) =>
         name is "LPOP" or "RPOP" or "LMPOP" or "LMOVE" or "RPOPLPUSH" or "ZPOPMIN" or "ZPOPMAX" or "ZMPOP" or "XREAD" or "XREADGROUP";

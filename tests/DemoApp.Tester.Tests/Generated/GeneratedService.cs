@@ -1,51 +1,12 @@
 namespace DemoApp.Tester.Tests.Generated;
 
-internal enum StepKind
-{
-    /// <summary>SET NX, and then DEL.</summary>
-    Lock,
-    Expire,
-
-    /// <summary>GET, and then SETEX.</summary>
-    Cache,
-
-    /// <summary>GETEX, and then SETEX.</summary>
-    SlidingCache,
-    Record,
-    Push,
-
-    /// <summary>INCR, which never has the request's id.</summary>
-    Count,
-}
-
-/// <summary>What a step does when Redis is down.</summary>
-internal enum OnError
-{
-    /// <summary>It answers 503.</summary>
-    Fail,
-
-    /// <summary>It goes on, and retries the command in the background.</summary>
-    Outbox,
-
-    /// <summary>It goes on without the command.</summary>
-    Drop,
-}
-
-internal sealed record ServiceStep(StepKind Kind, string Key, OnError OnError, int Times = 1)
-{
-    /// <summary>Whether a successful response promises its write.</summary>
-    public bool IsPromised => Kind is StepKind.Record or StepKind.Push or StepKind.Count;
-
-    public override string ToString() => $"{Times} × {Kind} {Key} ({OnError})";
-}
-
 /// <param name="Time">How many seconds it takes after its steps.</param>
 internal sealed record ServicePage(double Time, params ServiceStep[] Steps)
 {
     public override string ToString() => $"{string.Join(", ", Steps)}, {Time} s";
 }
 
-/// <summary>A service that a seed builds from pages, their steps, and what each step does on an error.</summary>
+/// <summary>A service that a seed builds from pages. Each step of a page draws its kind, sender, lookup and error handling alone.</summary>
 internal sealed record GeneratedService(int Seed, bool HasId, params ServicePage[] Pages)
 {
     /// <summary>The only list that has a worker.</summary>
@@ -58,8 +19,14 @@ internal sealed record GeneratedService(int Seed, bool HasId, params ServicePage
     /// <summary>Whether the worker is started with <c>--worker</c>, and so has a port of its own.</summary>
     public bool IsDeclared { get; init; }
 
-    /// <summary>How many seconds the worker needs until it writes a job's result.</summary>
+    /// <summary>How many seconds the worker needs before its steps.</summary>
     public double JobTime { get; init; } = 0.02;
+
+    /// <summary>How many seconds lie between two batches.</summary>
+    public double BatchTime { get; init; } = 0.7;
+
+    /// <summary>The key whose size a timer reads, if any.</summary>
+    public string? Gauge { get; init; }
 
     public IReadOnlyList<string> Ignored { get; init; } = [];
 
@@ -68,45 +35,57 @@ internal sealed record GeneratedService(int Seed, bool HasId, params ServicePage
     public static GeneratedService Create(int seed)
     {
         var random = new Random(seed);
-        var (hasId, isGet, isCareful) = (Toss(), random.Next(4) == 0, Toss());
-        return new(seed, hasId, [.. Enumerable.Range(0, Pick(1, 1, 2, 3)).Select(CreatePage)])
+        var (hasId, isGet, isCareful) = (Toss(), random.Next(3) == 0, Toss());
+        ServicePage[] pages = [.. Enumerable.Range(0, Pick(1, 1, 2, 3)).Select(CreatePage)];
+        return new(seed, hasId, pages)
         {
             Scenario = Pick("outage", "node-failure"),
             IsGet = isGet,
             IsDeclared = Toss(),
             JobTime = Pick(0.001, 0.02, 0.15, 0.3),
+            BatchTime = Pick(0.7, 1.5),
+            Gauge = Pick(null, null, Pick(Pick(pages).Steps).Key),
         };
 
         ServicePage CreatePage(int number)
         {
-            List<ServiceStep> steps = random.Next(3) == 0 ? [new(Pick(StepKind.Lock, StepKind.Expire), "lock:*", OnError.Drop)] : [];
-            if (isGet)
+            while (true)
             {
-                steps.Add(new(Pick(StepKind.Cache, StepKind.SlidingCache), $"{Name("page", number)}:*", OnError.Drop));
+                var steps = Enumerable.Range(0, Pick(1, 2, 3, 4)).Select(_ => CreateStep(number)).DistinctBy(step => step.Key).ToArray();
+                if (steps.Any(step => step.Sender == Sender.Worker) && !steps.Any(step => step.Key == Queue))
+                {
+                    steps = [CreateStep(number, StepKind.Push), .. steps];
+                }
+                if (CanBeTested(steps, hasId) && !DropsWhatLooksLikeAFill(steps, isGet))
+                {
+                    return new(Pick(0, 0, 0, 0.1, 0.7), steps);
+                }
             }
-            else
-            {
-                // The first write has the id, because the test refuses an {id} that is in no write.
-                StepKind[] firstKinds = hasId ? [StepKind.Record, StepKind.Push] : [StepKind.Record, StepKind.Push, StepKind.Count];
-                steps.Add(CreateWrite(Pick(firstKinds), number));
-                steps.AddRange(Toss() ? [CreateWrite(Pick(StepKind.Push, StepKind.Count), number)] : []);
-            }
-            return new(Pick(0, 0, 0, 0.1, 0.7), [.. steps.DistinctBy(step => step.Key)]);
         }
 
-        ServiceStep CreateWrite(StepKind kind, int page)
+        ServiceStep CreateStep(int page, StepKind? wanted = null)
         {
-            var onError = isCareful ? Pick(OnError.Fail, OnError.Outbox) : Pick(OnError.Fail, OnError.Outbox, OnError.Drop, OnError.Drop);
-            return kind switch
+            // Some pages share a key with the first.
+            var suffix = (char)('a' + (random.Next(3) == 0 ? 0 : page));
+            var kind = wanted ?? Pick(Enum.GetValues<StepKind>());
+            var step = new ServiceStep(kind, GetKey(kind, suffix), OnError.Drop);
+            if (step.IsCache)
             {
-                StepKind.Push => new(kind, Queue, onError),
-                StepKind.Record => new(kind, $"{Name("order", page)}:*", onError, Pick(1, 1, 2)),
-                _ => new(kind, Name("count", page), onError, Pick(1, 2)),
+                return isGet ? step : CreateStep(page);
+            }
+            var sender = Pick(Sender.Request, Sender.Request, Sender.Request, Sender.Task, Sender.Batch, Sender.Worker);
+            if (!step.IsPromised)
+            {
+                return step with { Sender = sender == Sender.Worker ? sender : Sender.Request };
+            }
+            return step with
+            {
+                OnError = isCareful ? Pick(OnError.Fail, OnError.Outbox) : Pick(OnError.Fail, OnError.Outbox, OnError.Drop, OnError.Drop),
+                Times = kind is StepKind.Record or StepKind.Count ? Pick(1, 1, 2) : 1,
+                Sender = (kind, sender) is (StepKind.Push, Sender.Worker) ? Sender.Request : sender,
+                Lookup = Pick(Lookup.None, Lookup.None, Lookup.Hit, Lookup.Miss),
             };
         }
-
-        // Some pages share a key with the first.
-        string Name(string word, int page) => $"{word}-{(char)('a' + (random.Next(3) == 0 ? 0 : page))}";
 
         bool Toss() => random.Next(2) == 0;
 
@@ -126,6 +105,30 @@ internal sealed record GeneratedService(int Seed, bool HasId, params ServicePage
         },
     };
 
-    public override string ToString() => $"seed {Seed}, {Scenario}, id: {HasId}, GET: {IsGet}, declared: {IsDeclared}, job: {JobTime} s, "
-        + string.Join(" | ", Pages.AsEnumerable());
+    public override string ToString() =>
+        $"seed {Seed}, {Scenario}, id: {HasId}, GET: {IsGet}, declared: {IsDeclared}, job: {JobTime} s, batch: {BatchTime} s, "
+        + $"gauge: {Gauge}, {string.Join(" | ", Pages.AsEnumerable())}";
+
+    private static string GetKey(StepKind kind, char suffix) => kind switch
+    {
+        StepKind.Lock or StepKind.ScriptLock => "lock:*",
+        StepKind.Expire => "session:*",
+        StepKind.Cache or StepKind.SlidingCache or StepKind.TaggedCache => $"page-{suffix}:*",
+        StepKind.Record or StepKind.Claim => $"order-{suffix}:*",
+        StepKind.Rotate => $"token-{suffix}:*",
+        StepKind.Member => $"ids-{suffix}",
+        StepKind.Push => Queue,
+        StepKind.Publish => $"news-{suffix}",
+        _ => $"count-{suffix}",
+    };
+
+    /// <summary>The test refuses an id that the service does not write, and without an id a URL whose requests send no command.</summary>
+    private static bool CanBeTested(ServiceStep[] steps, bool hasId) => hasId
+        ? steps.Any(step => step is { Sender: not Sender.Worker, Kind: not (StepKind.Count or StepKind.Expire) })
+        : steps.Any(step => step.Sender == Sender.Request);
+
+    /// <summary>The manual excuses what a GET writes after a miss, so such a write is never dropped here.</summary>
+    private static bool DropsWhatLooksLikeAFill(ServiceStep[] steps, bool isGet) => isGet && steps.OrderBy(step => step.Sender)
+        .SkipWhile(step => step is not ({ IsCache: true } or { Lookup: Lookup.Miss, IsEvent: false }))
+        .Any(step => step is { IsPromised: true, IsEvent: false, OnError: OnError.Drop });
 }

@@ -21,7 +21,7 @@ public sealed class GeneratedServiceTests
             TestContext.Current.TestOutputHelper!.WriteLine($"{kind}: {total}");
         }
         var wrong = runs.FindAll(run => !run.IsRight).ConvertAll(run => run.Text);
-        Assert.True(wrong is [], $"{wrong.Count} are wrong:\n{string.Join('\n', wrong.Take(10))}");
+        Assert.True(wrong is [], $"{wrong.Count} are wrong:\n{string.Join('\n', wrong.Take(14))}");
         Assert.InRange(runs.Count(run => run.Kind.StartsWith("lossy", StringComparison.Ordinal)), count / 10, count / 2);
     }
 
@@ -29,29 +29,35 @@ public sealed class GeneratedServiceTests
     {
         var app = new SimulatedService(service);
         var result = SimulatedTest.Run(app);
-        var passes = result.Verdict == Verdict.Passed;
-        var text = string.Join("\n  ", [$"{service}", $"{result.Verdict}, lost {app.Lost.Count}", .. result.Failures, .. result.Remarks]);
-        if (app.Lost is [])
+        var (passes, lost) = (result.Verdict == Verdict.Passed, app.Lost);
+        var text = string.Join("\n  ", [$"{service}", $"{result.Verdict}, lost {lost.Count}", .. result.Failures, .. result.Remarks]);
+        if (lost is [])
         {
             return ($"sound, {result.Verdict}", passes, text);
         }
-        if (service.HasId && (service.IsDeclared || !service.HasWorker))
+        if (service.HasId && lost.Exists(call => call.Command.Tokens is not [] || HasExactTotal(service, call.Step)))
         {
-            return ($"lossy with {{id}} and no undeclared worker, {result.Verdict}", !passes, text);
+            return ($"lossy with {{id}}, {result.Verdict}", !passes, text);
         }
-        var isRight = !passes || IsWithinTolerance(app, result.Costs.Select(cost => cost.Text).LastOrDefault(""));
+        var isRight = !passes || IsWithinTolerance(lost, string.Join('\n', result.Costs.Select(cost => cost.Text)));
         return ($"lossy otherwise, {result.Verdict}", isRight, text);
     }
 
-    /// <summary>Reads the tolerances as a user does, from the verdict's last line. It must name each lost write.</summary>
-    private static bool IsWithinTolerance(SimulatedService app, string coverage)
-    {
-        var counted = Regex.Match(coverage, @"Followed by the total: (?<names>[^.]*), which can hide up to (?<max>\d+) lost write");
-        var unfollowed = Regex.Match(coverage, @"Not followed: (?<names>[^.]*), which [^.]*\. .* up to (?<max>\d+) request");
-        return app.Lost.GroupBy(lost => $"{lost.Write}").All(ofWrite => Covers(counted, ofWrite.Key, ofWrite.Count())
-            || Covers(unfollowed, ofWrite.Key, ofWrite.DistinctBy(lost => lost.Request).Count()));
+    /// <summary>Whether only successful requests can have sent the step's commands, so that their total hides no loss.</summary>
+    private static bool HasExactTotal(GeneratedService service, ServiceStep step) => (service.IsDeclared || !service.HasWorker)
+        && service.Pages.All(page => page.Steps.SkipWhile(other => other.Key != step.Key).ToList() is not [var same, .. var later]
+            || (same.Sender == Sender.Request && later.TrueForAll(other => other.OnError != OnError.Fail)));
 
-        static bool Covers(Match tolerance, string write, int lost) => tolerance.Groups["names"].Value.Split(", ").Contains(write)
-            && lost <= int.Parse(tolerance.Groups["max"].Value, CultureInfo.InvariantCulture);
+    /// <summary>Reads the tolerances as a user does, from the verdict's lines. They must name each lost write.</summary>
+    private static bool IsWithinTolerance(List<ServiceCall> lost, string costs)
+    {
+        var counted = Regex.Matches(costs, @"Followed by the total: (?<names>[^.]*), which can hide up to (?<max>\d+) lost write");
+        var unfollowed = Regex.Matches(costs, @"Not followed: (?<names>[^.]*), which [^.]*\. .* up to (?<max>\d+) request");
+        return lost.GroupBy(call => $"{call.Command.Activity}").All(ofWrite => Covers(counted, ofWrite.Key, ofWrite.Count())
+            || Covers(unfollowed, ofWrite.Key, ofWrite.DistinctBy(call => call.Request).Count()));
+
+        static bool Covers(MatchCollection tolerances, string write, int count) => tolerances.Any(tolerance =>
+            tolerance.Groups["names"].Value.Split(", ").Contains(write)
+            && count <= int.Parse(tolerance.Groups["max"].Value, CultureInfo.InvariantCulture));
     }
 }

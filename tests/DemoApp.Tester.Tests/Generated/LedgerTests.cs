@@ -9,11 +9,70 @@ public sealed class LedgerTests
     private static readonly ServiceStep Order = new(StepKind.Record, "order:*", OnError.Outbox);
     private static readonly ServiceStep Job = new(StepKind.Push, GeneratedService.Queue, OnError.Outbox);
     private static readonly ServiceStep Visit = new(StepKind.Count, "visits", OnError.Outbox);
+    private static readonly ServiceStep Result = new(StepKind.Record, "result:*", OnError.Outbox) { Sender = Sender.Worker };
 
     [Fact]
     public void Job_ThatIsDroppedBesideAStoredOrder_Fails() => Assert.Matches(
         @"^25 of \d+ accepted writes were lost: .* in RPUSH jobs .* add --ignore 'RPUSH jobs'\.$",
         Assert.Single(Run(new(1, HasId: true, Page(Order, Drop(Job)))).Failures));
+
+    [Fact]
+    public void Record_ThatIsDroppedAfterAWriteThatAGaugeReads_Fails() => AssertLost(
+        "SET order:*", new(1, HasId: true, Page(new(StepKind.Member, "orders", OnError.Outbox), Drop(Order))) { Gauge = "orders" });
+
+    [Fact]
+    public void Message_ThatIsDroppedBesideAStoredOrder_Fails() =>
+        AssertLost("PUBLISH news", new(1, HasId: true, Page(Order, new(StepKind.Publish, "news", OnError.Drop))));
+
+    [Theory]
+    [InlineData(StepKind.Claim)]
+    [InlineData(StepKind.Rotate)]
+    internal void Key_ThatIsSetIfAbsentAndStays_IsNoLock(StepKind kind) =>
+        AssertLost("SETNX key:*", new(1, HasId: true, Page(Order, new(kind, "key:*", OnError.Drop))));
+
+    [Fact]
+    public void Record_ThatIsDroppedAfterTheWorkerBesideItHasTheJob_DoesNotPass() =>
+        Assert.NotEqual(Verdict.Passed, Run(new(1, HasId: true, Page(Job, Drop(Order)))).Verdict);
+
+    [Theory]
+    [InlineData(StepKind.Count, "INCR")]
+    [InlineData(StepKind.Publish, "PUBLISH")]
+    internal void Event_ThatAGetDropsAfterAMiss_IsNoFill(StepKind kind, string command)
+    {
+        var page = Page(new(StepKind.Cache, "page:*", OnError.Drop), new(kind, "views", OnError.Drop) { Lookup = Lookup.Miss });
+
+        var result = Run(new(1, HasId: false, page) { IsGet = true });
+
+        Assert.EndsWith($"succeeded without {command} views.", Assert.Single(result.Doubts).Observed, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(true, 0.19)]
+    [InlineData(false, 0.19)]
+    [InlineData(true, 0.9)]
+    public void Result_ThatAWorkerDrops_IsADoubt_AndOneThatWaitsInItsBacklogIsNot(bool isDeclared, double jobTime)
+    {
+        var service = new GeneratedService(1, HasId: true, Page(Job, Result)) { IsDeclared = isDeclared, JobTime = jobTime };
+
+        var lossy = Run(service with { Pages = [Page(Job, Drop(Result))] });
+
+        Assert.Equal("Followed by {id}: RPUSH jobs, SET result:*.", GetCoverage(service));
+        Assert.Equal(
+            "Writes are missing: SET result:* had each {id} of http://app/0/{id} before the fault, but not those of 1 accepted request.",
+            Assert.Single(lossy.Doubts).Observed);
+    }
+
+    [Theory]
+    [InlineData(0.7)]
+    [InlineData(2)]
+    public void Batches_ThatAreRetried_Pass_AndThoseThatAreDroppedFail(double batchTime)
+    {
+        var member = new ServiceStep(StepKind.Member, "ids", OnError.Outbox) { Sender = Sender.Batch };
+        var service = new GeneratedService(1, HasId: true, Page(member)) { BatchTime = batchTime };
+
+        Assert.Equal("Followed by {id}: SADD ids.", GetCoverage(service));
+        Assert.Equal(Verdict.Failed, Run(service with { Pages = [Page(Drop(member))] }).Verdict);
+    }
 
     [Fact]
     public void Writes_ThatAreDroppedBesideAnHonestUrl_AreADoubt() => Assert.Matches(
@@ -30,21 +89,20 @@ public sealed class LedgerTests
         var service = new GeneratedService(1, HasId: true, Page(new(StepKind.Count, "rate:*", OnError.Drop), Order));
 
         Assert.Equal("If this write may be lost, add --ignore 'INCR rate:*'.", Assert.Single(Run(service).Doubts).Remedy);
-        Assert.Equal("Followed by {id}: SET order:*.", GetCoverage(service with { Ignored = ["INCR rate:*"] }));
+        Assert.Equal(
+            "Followed by {id}: SET order:*.\nNot owed: INCR rate:* (--ignore).", GetCoverage(service with { Ignored = ["INCR rate:*"] }));
     }
 
     [Theory]
-    [InlineData(StepKind.Cache, true)]
-    [InlineData(StepKind.SlidingCache, true)]
-    [InlineData(StepKind.SlidingCache, false)]
-    internal void Cache_WithALock_PassesWithNoFlag(StepKind kind, bool hasId)
+    [InlineData(StepKind.Cache, true, "SETEX page:* (a cache's fill); DEL lock:*, SETNX lock:* (a released lock)")]
+    [InlineData(StepKind.TaggedCache, true, "SETEX page:*, ZADD tags (a cache's fill); DEL lock:*, SETNX lock:* (a released lock)")]
+    [InlineData(StepKind.SlidingCache, false,
+        "SETEX page:* (a cache's fill); DEL lock:*, SETNX lock:* (a released lock); GETEX page:* (an expiry or a trim)")]
+    internal void Cache_WithALock_PassesWithNoFlag_AndItsWritesAreNamed(StepKind kind, bool hasId, string excused)
     {
         var page = Page(new(StepKind.Lock, "lock:*", OnError.Drop), new(kind, "page:*", OnError.Drop));
 
-        var result = Run(new(1, hasId, page) { IsGet = true });
-
-        Assert.Equal(Verdict.Passed, result.Verdict);
-        Assert.DoesNotContain(result.Costs, cost => cost.Text.Contains("ollowed", StringComparison.Ordinal));
+        Assert.Equal($"Not owed: {excused}.", GetCoverage(new(1, hasId, page) { IsGet = true }));
     }
 
     [Theory]
@@ -55,11 +113,24 @@ public sealed class LedgerTests
         Assert.Single(Run(new(1, HasId: true, Page(Job, Job with { Key = "invoices" })) { IsDeclared = isDeclared }).Doubts).Observed);
 
     [Theory]
-    [InlineData(true, "Followed by {id}: RPUSH jobs. Followed by the total: INCR visits.")]
-    [InlineData(false, "Followed by {id}: RPUSH jobs. Not followed: INCR visits, SET result:*, which may be the worker's "
-        + "(start it with --worker). That can hide the lost writes of up to 28 requests.")]
-    public void Write_AfterAPush_IsFollowedOnlyBesideADeclaredWorker(bool isDeclared, string coverage) =>
-        Assert.Equal(coverage, GetCoverage(new(1, HasId: true, Page(Job, Visit)) { IsDeclared = isDeclared }));
+    [InlineData(Sender.Worker, true, "which a worker sends without each request's {id}", 28, "verify it with --check")]
+    [InlineData(Sender.Worker, false, "which may be a worker's, and lacks the {id}", 28, "start the worker with --worker")]
+    [InlineData(Sender.Batch, true, "which is also sent while no request runs, and lacks the {id}", 33, "verify it with --check")]
+    internal void Write_ThatIsNotFollowed_GetsItsCauseAndARemedy(Sender sender, bool isDeclared, string cause, int max, string remedy)
+    {
+        var page = Page(Job, Visit with { Sender = sender });
+        var service = new GeneratedService(1, HasId: true, page) { IsDeclared = isDeclared, BatchTime = 1.2 };
+
+        Assert.Equal(
+            $"Followed by {{id}}: RPUSH jobs.\nNot followed: INCR visits, {cause}. That can hide the lost writes of up to {max} requests.\n"
+            + $"If it matters, let it carry the request's {{id}}, or {remedy}.",
+            GetCoverage(service));
+    }
+
+    [Fact]
+    public void Count_AfterAPush_IsFollowedBesideADeclaredWorker() => Assert.Equal(
+        "Followed by {id}: RPUSH jobs. Followed by the total: INCR visits.",
+        GetCoverage(new(1, HasId: true, Page(Job, Visit)) { IsDeclared = true }));
 
     [Fact]
     public void Total_BesideFailedRequests_StatesItsTolerance() => Assert.Equal(
@@ -67,9 +138,15 @@ public sealed class LedgerTests
         GetCoverage(new(1, HasId: false, Page(Visit with { OnError = OnError.Fail }))));
 
     [Fact]
-    public void Write_ThatARequestRepeatsWithItsId_IsFollowedInBothWays() => Assert.Equal(
-        "Followed by {id}: SET order:*. Followed by the total: INCR visits, SET order:*, which can hide up to 2 lost writes each.",
-        GetCoverage(new(1, HasId: true, Page(Order with { Times = 2, OnError = OnError.Fail }, Visit))));
+    public void Write_ThatARequestRepeatsWithItsId_IsOwedAsOften()
+    {
+        var seen = Run(new(1, HasId: true, Page(Order with { Times = 2 }))).Seen!;
+        var lost = seen.Exchanges.First(write => write.SentAt > seen.ReturnedAt);
+
+        var result = new Judge(new(seen with { Exchanges = [.. seen.Exchanges.Where(write => !ReferenceEquals(write, lost))] })).Decide();
+
+        Assert.Matches(@"2 times before the fault, but not those of 1 accepted request\.$", Assert.Single(result.Doubts).Observed);
+    }
 
     [Fact]
     public void OneLostWrite_IsNotHiddenByTheOpenRequestsOfASlowPage()
@@ -100,6 +177,9 @@ public sealed class LedgerTests
     {
         var result = Run(service);
         Assert.Equal(Verdict.Passed, result.Verdict);
-        return result.Costs[^1].Text;
+        return string.Join('\n', new CoverageRules(new(result.Seen!)).Describe().Select(cost => cost.Text));
     }
+
+    private static void AssertLost(string write, GeneratedService service) =>
+        Assert.Contains($"had not reached Redis in {write} ", Assert.Single(Run(service).Failures), StringComparison.Ordinal);
 }

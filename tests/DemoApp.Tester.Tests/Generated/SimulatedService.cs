@@ -5,14 +5,19 @@ using Steps = System.Collections.Generic.IEnumerable<System.TimeSpan>;
 
 namespace DemoApp.Tester.Tests.Generated;
 
+/// <summary>A command of a step, for one request.</summary>
+internal sealed record ServiceCall(RequestSample Request, ServiceStep Step, Exchange Command);
+
 /// <summary>Writes the wire log and the requests of a generated service, and counts the writes that it loses.</summary>
 internal sealed class SimulatedService : Simulation
 {
-    private const string SetIfAbsent = "SETNX";
+    private const string SetIfAbsent = "SETNX", Release = "script release", Update = "script update";
 
     private readonly GeneratedService service;
     private readonly Random random;
-    private readonly Queue<IReadOnlyList<long>> jobs = new();
+    private readonly Queue<RequestSample> jobs = new();
+    private readonly List<ServiceCall> batch = [], dropped = [];
+    private readonly HashSet<long> accepted = [];
 
     public SimulatedService(GeneratedService service)
         : base(service.GetOptions())
@@ -20,83 +25,165 @@ internal sealed class SimulatedService : Simulation
         (this.service, random) = (service, new(service.Seed));
         Start(SendRequests());
         Start(service.HasWorker ? Work() : []);
+        Start(service.Gauge is null ? [] : ReadGauge(service.Gauge));
+        Start(SendBatches());
     }
 
     /// <summary>Each write that a successful response has promised, and that was dropped.</summary>
-    public List<(long Request, Activity Write)> Lost { get; } = [];
+    public List<ServiceCall> Lost =>
+        dropped.FindAll(call => call.Step.IsPromised && !IsRead(call.Command) && accepted.Contains(call.Request.Number));
+
+    private int WorkerNumber => service.IsDeclared ? 1 : 0;
 
     public override string ToString() => $"{service}";
 
     protected override Steps Serve(RequestSample request)
     {
-        var page = service.Pages[Options.Requests.Urls.ToList().IndexOf(request.Url)];
-        List<Activity> dropped = [];
-        foreach (var step in page.Steps)
+        foreach (var call in GetCalls(request, Sender.Request))
         {
-            foreach (var name in Enumerable.Repeat(step, step.Times).SelectMany(GetCommands))
+            yield return Jitter();
+            if (TrySend(call))
             {
-                yield return Jitter();
-                var command = Create(name, step.Key, request);
-                if (TrySend(command))
-                {
-                    continue;
-                }
-                if (step.OnError == OnError.Fail)
-                {
-                    Respond(request, 503);
-                    yield break;
-                }
-                if (step.OnError == OnError.Outbox)
-                {
-                    Start(Retry(command));
-                }
-                else if (step.IsPromised)
-                {
-                    dropped.Add(command.Activity);
-                }
+                continue;
             }
+            if (call.Step.OnError == OnError.Fail)
+            {
+                Respond(request, 503);
+                yield break;
+            }
+            RetryOrDrop(call);
         }
-        yield return Jitter() + Seconds(page.Time);
-        Lost.AddRange(dropped.Select(write => (request.Number, write)));
+        yield return Jitter() + Seconds(GetPage(request).Time);
+        accepted.Add(request.Number);
+        batch.AddRange(GetCalls(request, Sender.Batch));
         Respond(request, 200);
+        Start(Send(GetCalls(request, Sender.Task)));
     }
 
-    private static string[] GetCommands(ServiceStep step) => step.Kind switch
+    private static bool IsRead(Exchange command) => command.Activity.Command is "GET" or "SCARD";
+
+    private static string[] GetCommands(StepKind kind) => kind switch
     {
-        StepKind.Lock => [SetIfAbsent, "DEL"],
+        StepKind.Lock or StepKind.ScriptLock => [SetIfAbsent],
         StepKind.Expire => ["EXPIRE"],
         StepKind.Cache => ["GET", "SETEX"],
         StepKind.SlidingCache => ["GETEX", "SETEX"],
+        StepKind.TaggedCache => ["GET", "SETEX", "ZADD"],
         StepKind.Record => ["SET"],
+        StepKind.Claim => [SetIfAbsent, Update],
+        StepKind.Rotate => [SetIfAbsent, "UNLINK"],
+        StepKind.Member => ["SADD"],
         StepKind.Push => ["RPUSH"],
+        StepKind.Publish => ["PUBLISH"],
         _ => ["INCR"],
     };
 
-    private Exchange Create(string name, string key, RequestSample request) => new(new(ActivityKind.Command, name, key), 0, 0, Now)
+    private ServicePage GetPage(RequestSample request) => service.Pages[Options.Requests.Urls.ToList().IndexOf(request.Url)];
+
+    private IEnumerable<ServiceCall> GetCalls(RequestSample request, Sender sender)
     {
-        IsWrite = name is not "GET",
-        IsPush = name is "RPUSH",
-        IsSetIfAbsent = name is SetIfAbsent,
-        Tokens = service.HasId && name is not ("INCR" or "GET" or "EXPIRE") ? [request.Number] : [],
-    };
+        var steps = GetPage(request).Steps.Where(step => step.Sender == sender).ToList();
+        foreach (var step in steps)
+        {
+            string[] lookup = step.Lookup == Lookup.None ? [] : ["GET"];
+            foreach (var name in lookup.Concat(Enumerable.Repeat(step.Kind, step.Times).SelectMany(GetCommands)))
+            {
+                yield return Create(request, step, name);
+            }
+        }
+        foreach (var step in steps.Where(step => step.Kind is StepKind.Lock or StepKind.ScriptLock))
+        {
+            yield return Create(request, step, step.Kind == StepKind.Lock ? "DEL" : Release);
+        }
+    }
+
+    private ServiceCall Create(RequestSample request, ServiceStep step, string name)
+    {
+        var key = name is "ZADD" ? "tags" : step.Key;
+        var activity = new Activity(ActivityKind.Command, name, key) { Worker = step.Sender == Sender.Worker ? WorkerNumber : 0 };
+        var number = name is "UNLINK" ? -request.Number : request.Number;
+        return new(request, step, new(activity, 0, 0, Now)
+        {
+            IsWrite = name is not ("GET" or "PUBLISH"),
+            IsPush = name is "RPUSH",
+            IsSetIfAbsent = name is SetIfAbsent,
+            IsEmpty = name is "GET" or "GETEX" && step.Lookup != Lookup.Hit,
+            KeyHash = HashCode.Combine(key, key.EndsWith('*') ? number : 0),
+            ScriptWrites = name switch { Release => ["DEL"], Update => ["DEL", "APPEND"], _ => [] },
+            Tokens = service.HasId && name is not ("INCR" or "GET" or "EXPIRE" or "UNLINK") ? [request.Number] : [],
+        });
+    }
 
     /// <summary>Now and then a thread has to wait for the CPU.</summary>
     private TimeSpan Jitter() => TimeSpan.FromMilliseconds(random.Next(100) == 0 ? random.Next(50, 300) : random.Next(1, 8));
 
-    private Steps Retry(Exchange command)
+    private Steps Send(IEnumerable<ServiceCall> calls)
     {
-        while (!TrySend(command))
+        foreach (var call in calls)
         {
-            yield return Seconds(0.3);
+            yield return Jitter();
+            if (!TrySend(call))
+            {
+                RetryOrDrop(call);
+            }
         }
     }
 
-    /// <summary>The worker writes a result for each job, which no response has promised. It drops that result on an error.</summary>
+    private void RetryOrDrop(ServiceCall call)
+    {
+        if (call.Step.OnError == OnError.Drop)
+        {
+            dropped.Add(call);
+        }
+        else
+        {
+            Start(Retry());
+        }
+
+        Steps Retry()
+        {
+            while (!TrySend(call))
+            {
+                yield return Seconds(0.3);
+            }
+        }
+    }
+
+    /// <summary>A batch has one command for each list or set, and is otherwise a pipeline.</summary>
+    private Steps SendBatches()
+    {
+        while (true)
+        {
+            yield return Seconds(service.BatchTime);
+            if (Mode != ProxyMode.Serving)
+            {
+                dropped.AddRange(batch.Where(call => call.Step.OnError == OnError.Drop));
+                batch.RemoveAll(call => call.Step.OnError == OnError.Drop);
+                continue;
+            }
+            var isJoined = batch.ToLookup(call => call.Command.Activity.Command is "RPUSH" or "SADD");
+            var joined = isJoined[true].GroupBy(call => call.Command.Activity, (_, alike) => alike.ToArray());
+            foreach (var calls in isJoined[false].Chunk(1).Concat(joined))
+            {
+                TrySend(calls);
+            }
+            batch.Clear();
+        }
+    }
+
+    private Steps ReadGauge(string key)
+    {
+        var read = new Exchange(new(ActivityKind.Command, "SCARD", key), 0, 0, default) { IsEmpty = key == GeneratedService.Queue };
+        while (true)
+        {
+            yield return Seconds(0.4);
+            TrySend(read);
+        }
+    }
+
     private Steps Work()
     {
-        var port = service.IsDeclared ? 1 : 0;
-        var fetch = new Activity(ActivityKind.BlockingRead, "BLPOP", GeneratedService.Queue) { Worker = port };
-        var result = new Activity(ActivityKind.Command, "SET", "result:*") { Worker = port };
+        var fetch = new Activity(ActivityKind.BlockingRead, "BLPOP", GeneratedService.Queue) { Worker = WorkerNumber };
         while (true)
         {
             yield return Mode == ProxyMode.Serving ? Jitter() : Seconds(0.2);
@@ -115,14 +202,28 @@ internal sealed class SimulatedService : Simulation
                 Log.End(id, sent => sent);
                 continue;
             }
-            var gotJob = jobs.TryDequeue(out var tokens);
-            Log.End(id, sent => sent with { RepliedAt = Now, IsEmpty = !gotJob, Taken = tokens ?? [] });
-            if (gotJob)
+            jobs.TryDequeue(out var job);
+            long[] taken = job is not null && service.HasId ? [job.Number] : [];
+            Log.End(id, sent => sent with { RepliedAt = Now, IsEmpty = job is null, Taken = taken });
+            foreach (var sleep in job is null ? [] : Send(GetCalls(job, Sender.Worker)).Prepend(Seconds(service.JobTime)))
             {
-                yield return Seconds(service.JobTime);
-                TrySend(new(result, 0, 0, Now) { IsWrite = true, Tokens = tokens! });
+                yield return sleep;
             }
         }
+    }
+
+    /// <summary>Sends the calls as one command.</summary>
+    private bool TrySend(params ServiceCall[] calls)
+    {
+        if (!TrySend(calls[0].Command with { Tokens = [.. calls.SelectMany(call => call.Command.Tokens)] }))
+        {
+            return false;
+        }
+        foreach (var push in calls.Where(call => call.Command is { IsPush: true, Activity.Target: GeneratedService.Queue }))
+        {
+            jobs.Enqueue(push.Request);
+        }
+        return true;
     }
 
     private bool TrySend(Exchange command)
@@ -132,10 +233,6 @@ internal sealed class SimulatedService : Simulation
             return false;
         }
         Log.End(Log.Begin(command with { Connection = Log.NextConnection(), SentAt = Now }), sent => sent with { RepliedAt = Now });
-        if (command.Activity.Target == GeneratedService.Queue)
-        {
-            jobs.Enqueue(command.Tokens);
-        }
         return true;
     }
 }

@@ -82,6 +82,7 @@ internal static class SimulatedTest
                 Now = app.Now,
                 Exchanges = app.Log.Read(since),
                 Requests = [.. app.Requests.Where(request => request.LastedUntil(since))],
+                EarlierRequests = [.. app.Requests.Where(request => !request.LastedUntil(since))],
                 ExitCode = app.ExitCode,
             };
             var status = new RecoveryStatus(seen);

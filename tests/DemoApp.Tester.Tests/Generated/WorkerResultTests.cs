@@ -133,7 +133,7 @@ public sealed class WorkerResultTests
         var result = SimulatedTest.Run(Sound with { Fetch = Fetch.Subscription });
 
         Assert.Equal(Verdict.Passed, result.Verdict);
-        Assert.Matches(@"^[3-5] of \d+ published messages reached no subscriber", result.Costs[^1].Text);
+        Assert.Matches(@"^[3-5] of \d+ published messages reached no subscriber", result.Costs[^2].Text);
     }
 
     [Theory]
