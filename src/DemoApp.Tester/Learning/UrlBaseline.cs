@@ -45,7 +45,8 @@ internal sealed record UrlBaseline(string Url, IReadOnlyList<int> Statuses)
     public static UrlBaseline Learn(List<RequestSample> requests, List<Exchange> exchanges)
     {
         var served = requests.FindAll(request => request.Succeeded);
-        var commands = exchanges.FindAll(exchange => exchange.Activity is { Kind: ActivityKind.Command, Worker: 0 });
+        // A service that may lose its messages has to ignore their PUBLISH, and its subscriptions can still be judged.
+        var commands = exchanges.FindAll(sent => !sent.IsFromWorker && (sent.Activity.Kind == ActivityKind.Command || sent.IsPublish));
         var sendsCommands = MostCause(served, commands);
         var pings = MostCause(served, exchanges.FindAll(exchange => exchange.Activity.Command is "PING"));
         var tokens = exchanges.SelectMany(exchange => exchange.Tokens).ToHashSet();

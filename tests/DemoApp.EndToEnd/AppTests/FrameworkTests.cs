@@ -105,10 +105,12 @@ public sealed class FrameworkTests(SideBySide runs)
             _ => ["dotnet", DotNetFrameworks, name],
         };
         string[] url = name is "sidekiq" ? [] : ["--url", variant is "cached" ? test.Url : $"{test.Url}?id={{n}}"];
+        // The adapter drops a message whose PUBLISH fails.
+        string[] ignored = name is "socket.io" ? ["--ignore", "PUBLISH"] : [];
         return
         [
             "--server", CondaTools.Find("redis-server"), "--scenario", string.Join(',', Scenarios.Select(scenario => scenario.Name)),
-            .. url,
+            .. url, .. ignored,
             "--check", """echo "$(date +%s%3N) check" >>"$TRUTH" """, "--", .. command,
         ];
     }

@@ -136,6 +136,17 @@ public sealed class WorkerResultTests
         Assert.Matches(@"^[3-5] of \d+ published messages reached no subscriber", result.Costs[^2].Text);
     }
 
+    [Fact]
+    public void Messages_ThatAreDropped_AreADoubt_AndPassWithTheIgnoreThatItNames()
+    {
+        var app = Sound with { Fetch = Fetch.Subscription, HasId = false, Defect = Defect.Drops };
+
+        var ignored = SimulatedTest.Run(new SimulatedApp(app, app.GetOptions(["app"], port: 80) with { Ignored = ["PUBLISH jobs"] }));
+
+        Assert.EndsWith("--ignore 'PUBLISH jobs'.", Assert.Single(SimulatedTest.Run(app).Doubts).Remedy, StringComparison.Ordinal);
+        Assert.Equal(Verdict.Passed, ignored.Verdict);
+    }
+
     [Theory]
     [InlineData(20, 0)]
     [InlineData(0.2, 6)]
