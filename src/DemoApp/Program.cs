@@ -7,6 +7,7 @@ using DemoApp.Features.Audience;
 using DemoApp.Features.Board;
 using DemoApp.Features.Console;
 using DemoApp.Features.Drill;
+using DemoApp.Features.Experiments;
 using DemoApp.Features.LabAdmin.NewLab;
 using DemoApp.Features.Live;
 using DemoApp.Features.Mcp;
@@ -111,6 +112,7 @@ internal partial class Program
         app.MapDrill();
         app.MapWorkshop();
         app.MapStrategies();
+        app.MapExperiment();
         app.MapTimeline();
         app.MapMcpTools();
         app.MapHosting();

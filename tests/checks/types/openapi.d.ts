@@ -144,6 +144,22 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/experiment": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["postExperiment"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/findings": {
         parameters: {
             query?: never;
@@ -394,6 +410,38 @@ export interface paths {
         get?: never;
         put?: never;
         post: operations["postOperationsResume"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/operations/{id}/slides": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        delete: operations["deleteOperationsSlides"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/operations/{id}/slides/{slide}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["postOperationsSlidesBySlide"];
         delete?: never;
         options?: never;
         head?: never;
@@ -813,6 +861,7 @@ export interface components {
         AudienceAnswer: {
             at: string;
             attendees: number;
+            experiment?: (components["schemas"]["ExperimentView"] | (never | null)) | null;
             fresh: components["schemas"]["OutcomeCounts"];
             outcomes: components["schemas"]["OutcomeCounts"];
             predictions: components["schemas"]["PredictionView"][];
@@ -941,6 +990,10 @@ export interface components {
             route: components["schemas"]["RouteView"];
             stale: components["schemas"]["StaleResource"][];
         };
+        CodeLine: {
+            isNew: boolean;
+            text: string;
+        };
         Condition: {
             cluster: string;
             met?: boolean | null;
@@ -984,6 +1037,10 @@ export interface components {
             stillDown: string[];
             title: string;
             writes: number;
+        };
+        DotLegend: {
+            outcome: components["schemas"]["ExperimentOutcome"];
+            text: string;
         };
         DrillEvent: {
             cluster?: string | null;
@@ -1029,6 +1086,30 @@ export interface components {
         };
         EndReason: "Healthy" | "Reset" | "NextBreak" | "TooLong" | "Stopped" | "Interrupted";
         EventKind: "Reach" | "State" | "Recovery" | "Rec" | "Pods" | "Database" | "Endpoints" | "Federated" | "Route" | "Operation" | "Attendees" | "Finding" | "Faults";
+        ExperimentOutcome: "Replied" | "Failed";
+        ExperimentReply: {
+            outcome: components["schemas"]["ExperimentOutcome"];
+            sentence: string;
+            slide: string;
+            title: string;
+            wait: string;
+            waitedMs: number;
+        };
+        ExperimentView: {
+            areTestClients: boolean;
+            bars: components["schemas"]["WaitBar"][];
+            cluster: string;
+            code: components["schemas"]["CodeLine"][];
+            conclusion?: string | null;
+            dots: components["schemas"]["ExperimentOutcome"][];
+            explanation?: string | null;
+            failed: number;
+            headline: string;
+            legend: components["schemas"]["DotLegend"][];
+            note?: string | null;
+            replied: number;
+            slide: string;
+        };
         FailPagePod: {
             name: string;
             state: string;
@@ -1288,6 +1369,7 @@ export interface components {
             rehearsal?: boolean | null;
             repeat?: boolean | null;
             service?: string | null;
+            slides?: boolean | null;
             then?: string | null;
             timeLimit?: string | (number | null);
         };
@@ -1782,6 +1864,7 @@ export interface components {
             begunAt?: string | null;
             brokenAt?: string | null;
             cluster?: string | null;
+            hasSlides: boolean;
             holdUntil?: string | null;
             hurry: boolean;
             isTentative: boolean;
@@ -1796,6 +1879,9 @@ export interface components {
             repeat: boolean;
             rewinds: number;
             round: number;
+            seenSlides: string[];
+            slide?: string | null;
+            slides: string[];
             stage?: (components["schemas"]["StageSight"] | (never | null)) | null;
             takeaways?: string[] | null;
             took: components["schemas"]["StoryTime"][];
@@ -1930,6 +2016,13 @@ export interface components {
         VisitsAnswer: {
             sites: components["schemas"]["SiteVisitsAnswer"][];
             total: number;
+        };
+        WaitBar: {
+            isCurrent: boolean;
+            label: string;
+            outcome: components["schemas"]["ExperimentOutcome"];
+            wait: string;
+            waitedMs: number;
         };
         WaitRow: {
             client: string;
@@ -2361,6 +2454,57 @@ export interface operations {
                 };
             };
             401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+        };
+    };
+    postExperiment: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ExperimentReply"];
+                };
+            };
+            400: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -3485,6 +3629,177 @@ export interface operations {
             header?: never;
             path: {
                 id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OperationView"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+        };
+    };
+    deleteOperationsSlides: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OperationView"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+        };
+    };
+    postOperationsSlidesBySlide: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                slide: string;
             };
             cookie?: never;
         };

@@ -13,6 +13,7 @@ internal static class AudienceServices
         services.AddOptions<AudienceOptions>().BindAndValidate(configuration.GetSection("Audience")).ValidateOnStart();
         services.AddSingleton<RefreshRate>();
         services.AddSingleton<RoomNotice>();
+        services.AddSingleton<RoomExperiment>();
         services.AddSingleton<AttendeeRoster>();
         services.AddSingleton<AudienceView>();
         return services;

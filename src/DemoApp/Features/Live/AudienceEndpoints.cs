@@ -1,4 +1,5 @@
 using DemoApp.Features.Audience;
+using DemoApp.Features.Experiments;
 using DemoApp.Features.Predictions;
 using DemoApp.Redis;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -61,6 +62,9 @@ internal sealed record AudienceAnswer(
 
     /// <summary>The questions that the talk, or the lab's team, has been asked so far.</summary>
     public ImmutableArray<PredictionView> Predictions { get; init; } = [];
+
+    /// <summary>The slide of the experiment that the talk shows, with its results. Null on any other slide.</summary>
+    public ExperimentView? Experiment { get; init; }
 
     /// <summary>The number of attendees who have not refreshed since their shop's state changed.</summary>
     public int Stale => StaleOutcomes.Ok + StaleOutcomes.Refused + StaleOutcomes.Silent + StaleOutcomes.Other;

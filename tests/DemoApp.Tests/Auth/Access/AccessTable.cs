@@ -41,6 +41,7 @@ internal static partial class AccessTable
         new("POST", "/api/v1/sites/{cluster}/cart", Caller.Anonymous, "/api/v1/sites/demo-clustera/cart", """{"product":"none"}"""),
         new("GET", "/prediction", Caller.Anonymous),
         new("POST", "/api/v1/predictions/{id}", Caller.Anonymous, "/api/v1/predictions/pods", """{"answer":"none"}"""),
+        new("POST", "/api/v1/experiment", Caller.Anonymous),
         new("GET", "/api/v1/clusters/", Caller.Anonymous),
         new("GET", "/api/v1/clusters/{cluster}", Caller.Anonymous, "/api/v1/clusters/demo-clustera"),
         new("GET", "/api/v1/applications", Caller.Anonymous),
