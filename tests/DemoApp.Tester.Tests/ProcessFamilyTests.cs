@@ -22,6 +22,21 @@ public sealed class ProcessFamilyTests
         Assert.Empty(orphans.Intersect(await starting));
     }
 
+    /// <summary>Linux ties KillOnParentExit to a thread, and the pool ends the threads that start workers.</summary>
+    [Fact]
+    [CiTier]
+    public async Task Process_WhoseStartingThreadEnds_KeepsRunning()
+    {
+        ChildProcess? started = null;
+        var thread = new Thread(() => started = new(StartInfo.ForShell("sleep 0.5"), [], adoptsOrphans: false, TimeProvider.System));
+        thread.Start();
+        thread.Join();
+
+        await using var process = started!;
+        await Until.TrueAsync("the command has exited", () => process.ExitCode is not null);
+        Assert.Equal(0, process.ExitCode);
+    }
+
     private static int RunBriefly()
     {
         using var process = new Process { StartInfo = new("true") };

@@ -1,0 +1,44 @@
+using System.Globalization;
+using DemoApp.EndToEnd.Running;
+using Xunit;
+
+namespace DemoApp.EndToEnd.AppTests;
+
+/// <summary>Which processes <c>demoapp test</c> ends, and which it leaves alone.</summary>
+public sealed class ProcessTests : IDisposable
+{
+    private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory("demoapp-processes-");
+    private readonly AppTestCommand test = new();
+
+    private string PidFile => Path.Combine(folder.FullName, "pid");
+
+    private int Pid => int.Parse(File.ReadAllText(PidFile), CultureInfo.InvariantCulture);
+
+    public void Dispose() => folder.Delete(true);
+
+    [Fact]
+    public async Task Command_OfATestThatIsKilled_EndsToo()
+    {
+        // A killed test cannot delete its temporary folder.
+        test.Environment["TMPDIR"] = folder.FullName;
+        using var process = test.Start("--", "sh", "-c", $"echo $$ >{PidFile}.new; mv {PidFile}.new {PidFile}; exec sleep 600");
+        await Until.TrueAsync("the command has started", () => File.Exists(PidFile));
+        Assert.True(IsRunning(Pid));
+
+        process.Kill();
+
+        await Until.TrueAsync("the command has ended", () => !IsRunning(Pid));
+    }
+
+    private static bool IsRunning(int id)
+    {
+        try
+        {
+            return !File.ReadAllText($"/proc/{id}/stat").Contains(") Z ", StringComparison.Ordinal);
+        }
+        catch (IOException)
+        {
+            return false;
+        }
+    }
+}
