@@ -10,8 +10,11 @@ internal static class ProcessFamily
     private const int SigKill = 9, SigTerm = 15, SetChildSubreaper = 36;
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>Any other child of this process is an orphan that it has adopted.</summary>
-    private static readonly HashSet<int> Started = [];
+    /// <summary>
+    /// Any other child of this process is an orphan that it has adopted. The set begins with the children that it has inherited from a
+    /// shell, such as the tee in <c>demoapp test &gt; &gt;(tee log)</c>.
+    /// </summary>
+    private static readonly HashSet<int> Known = [];
 
     /// <summary>A child is in /proc before its id is known here. Without the lock, another thread could stop it as an orphan.</summary>
     private static readonly Lock StartGate = new();
@@ -25,8 +28,12 @@ internal static class ProcessFamily
         }
         lock (StartGate)
         {
+            if (Known.Count == 0 && OperatingSystem.IsLinux())
+            {
+                Known.UnionWith(FindRunning([Environment.ProcessId], includesOrphans: false));
+            }
             process.Start();
-            Started.Add(process.Id);
+            Known.Add(process.Id);
         }
     }
 
@@ -62,14 +69,14 @@ internal static class ProcessFamily
         return [.. family];
 
         bool IsOrphan(Entry process) =>
-            includesOrphans && OperatingSystem.IsLinux() && process.Parent == Environment.ProcessId && !WasStarted(process.Id);
+            includesOrphans && OperatingSystem.IsLinux() && process.Parent == Environment.ProcessId && !IsKnown(process.Id);
     }
 
-    private static bool WasStarted(int id)
+    private static bool IsKnown(int id)
     {
         lock (StartGate)
         {
-            return Started.Contains(id);
+            return Known.Contains(id);
         }
     }
 

@@ -30,6 +30,19 @@ public sealed class ProcessTests : IDisposable
         await Until.TrueAsync("the command has ended", () => !IsRunning(Pid));
     }
 
+    /// <summary>Bash makes such a child for <c>&gt; &gt;(tee log)</c>, and so does a container's script that ends with exec.</summary>
+    [Fact]
+    public async Task Child_ThatTheTestInherited_KeepsRunning()
+    {
+        var script = $"sleep 600 >/dev/null 2>&1 & echo $! >{PidFile}; exec \"$@\" test -- false";
+
+        var answer = await Tool.RunAsync("sh", ["-c", script, "sh", .. AppTestCommand.Program]);
+
+        Assert.Contains("The command exited with code 1", answer.Error, StringComparison.Ordinal);
+        Assert.True(IsRunning(Pid));
+        (await Tool.RunAsync("kill", [$"{Pid}"])).Succeeded();
+    }
+
     private static bool IsRunning(int id)
     {
         try
