@@ -45,6 +45,9 @@ internal sealed record TestLab(
             ["REDIS_PASSWORD"] = address.Server.Password,
             ["REDIS_SENTINEL_MASTER"] = Options.UsesSentinel ? Options.MasterName : null,
             ["DEMOAPP_SCENARIO"] = scenario?.Name,
+            // MSBuild's server and nodes would be stopped with the command, also while another build of the user's runs in them.
+            ["DOTNET_CLI_USE_MSBUILD_SERVER"] = "0",
+            ["MSBUILDDISABLENODEREUSE"] = "1",
         };
         var environment = others.Where(variable => variable.Value is not null).ToDictionary();
         foreach (var (name, value) in new CommandEnvironment(command, address).GetValues())

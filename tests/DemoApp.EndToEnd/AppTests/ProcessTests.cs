@@ -43,6 +43,18 @@ public sealed class ProcessTests : IDisposable
         (await Tool.RunAsync("kill", [$"{Pid}"])).Succeeded();
     }
 
+    [Theory]
+    [InlineData("0 1")]
+    [InlineData("1 1", "--env", "DOTNET_CLI_USE_MSBUILD_SERVER=1")]
+    public async Task Command_StartsNoSharedMsBuildProcess_UnlessEnvAsksForIt(string values, params string[] options)
+    {
+        (test.Environment["DOTNET_CLI_USE_MSBUILD_SERVER"], test.Environment["MSBUILDDISABLENODEREUSE"]) = ("1", "0");
+
+        var answer = await test.RunAsync([.. options, "--", "sh", "-c", "echo $DOTNET_CLI_USE_MSBUILD_SERVER $MSBUILDDISABLENODEREUSE"]);
+
+        Assert.EndsWith($"| {values}\n", answer.Error, StringComparison.Ordinal);
+    }
+
     private static bool IsRunning(int id)
     {
         try
