@@ -100,8 +100,8 @@ internal static class ProcessFamily
 
     private static List<Entry> ReadPs()
     {
-        using var ps = Process.Start(new ProcessStartInfo("ps", "-A -o pid= -o state= -o ppid=") { RedirectStandardOutput = true })!;
-        return [.. ps.StandardOutput.ReadToEnd().Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(Entry.Parse)];
+        var ps = Process.RunAndCaptureText("ps", ["-A", "-o", "pid=", "-o", "state=", "-o", "ppid="]);
+        return [.. ps.StandardOutput.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(Entry.Parse)];
     }
 
     [DllImport("libc", EntryPoint = "kill")]
