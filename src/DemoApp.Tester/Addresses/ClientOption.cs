@@ -78,6 +78,6 @@ internal sealed partial record ClientOption(string Name, string Value)
     private static partial Regex Url();
 
     /// <summary>A value reaches to the next &amp; in a query, and to the next comma elsewhere.</summary>
-    [GeneratedRegex(@"(?<=[?&])(?<name>[\w.-]+)=(?<value>[^&]*)|(?<name>[\w.-]+)\s*=(?<value>[^,]*)")]
+    [GeneratedRegex(@"(?<=[?&])(?<name>[\w.-]+)=(?<value>[^&]*)|(?<![\w.-])(?<name>[\w.-]+)\s*=(?<value>[^,]*)")]
     private static partial Regex Pair();
 }
