@@ -4,6 +4,7 @@ using DemoApp.Cli.Teams;
 using DemoApp.Kubernetes.Tunnels;
 using DemoApp.Platform.Assets;
 using DemoApp.Platform.Edge;
+using DemoApp.Platform.Errors;
 using DemoApp.Platform.Loopback;
 using Microsoft.Extensions.Options;
 
@@ -53,6 +54,8 @@ internal static class BoardHost
         var flags = new ConfigurationBuilder().AddCommandLine([.. start.Settings]).Build();
         ThrowIfAny([.. FindErrors(flags, builder.Configuration, start.Room)]);
 
+        builder.WebHost.ConfigureKestrel(options => ServerLimits.Apply(options, isBehindAProxy: false));
+        builder.Services.Configure<RouteHandlerOptions>(options => options.ThrowOnBadRequest = true);
         builder.Services.AddWebAssets();
         builder.Services.AddSingleton<LocalHostNames>();
         builder.Services.AddSingleton(new PresenterKeys(new()));
@@ -64,7 +67,11 @@ internal static class BoardHost
         app.UseSecurityHeaders();
         app.Use(RefuseOtherHostNames);
         app.UseVersionedAssets();
+        app.Use(ExplainBadRequestsAsync);
+        app.UseMiddleware<RequestBodyMiddleware>();
+        app.UseMiddleware<DryRunMiddleware>("GET /api/v1/board shows each team's lab.");
         app.UseRouting();
+        app.UseMiddleware<ApiValidationMiddleware>();
         app.MapCompressedAssets();
         app.MapBoard();
         return app;
@@ -90,6 +97,19 @@ internal static class BoardHost
             return [$"{open.Setting} is {open.Url}, but the board listens only on this machine. Use --port 8080."];
         }
         return UrlCheck.FindErrors(configuration);
+    }
+
+    /// <summary>The demo's <see cref="FailuresMiddleware"/> would write the shop's error pages, which the board does not have.</summary>
+    private static async Task ExplainBadRequestsAsync(HttpContext http, RequestDelegate next)
+    {
+        try
+        {
+            await next(http);
+        }
+        catch (BadHttpRequestException error)
+        {
+            await TypedResults.Problem(RequestErrors.Describe(http, error), statusCode: error.StatusCode).ExecuteAsync(http);
+        }
     }
 
     /// <summary>Any website can point its own name at 127.0.0.1. Unlike the demo, the board is never behind a proxy.</summary>

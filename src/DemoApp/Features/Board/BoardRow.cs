@@ -86,7 +86,7 @@ internal sealed class BoardRow(string name, Uri console, TeamStatus status, Date
     internal LabWaits? Waits { get; init; }
 
     /// <summary>Whether the last progress is this team's. A wrong address in teams.json shows another team's twice.</summary>
-    internal bool HasOwnProgress => Progress is { Team: var team } && team.Equals(name, StringComparison.OrdinalIgnoreCase);
+    internal bool HasOwnProgress => Progress?.BelongsTo(name) == true;
 
     /// <summary><see cref="BoardView"/> sets this, because it has all rows.</summary>
     internal bool AreOthersAhead { get; set; }
@@ -112,7 +112,7 @@ internal sealed class BoardRow(string name, Uri console, TeamStatus status, Date
         {
             if (Current is { Team: var team } && !HasOwnProgress)
             {
-                return new(LabProblem.OtherTeam, $"This is the lab of {team}. Check teams.json.");
+                return LabException.OtherTeam(team);
             }
             return status.Failure ?? (status.IsPasscodeRefused ? LabException.WrongPasscode() : null);
         }

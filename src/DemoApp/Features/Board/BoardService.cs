@@ -16,7 +16,7 @@ internal sealed class BoardService : LoopService
         {
             var space = Team.GetNamespace(entry.Name);
             var forward = entry.Address is null ? new LoopbackForward(ct => cluster.OpenAsync(space, ct), logger) : null;
-            var lab = new LabClient(forward?.Address ?? entry.GetRoot()!, entry.Passcode, time);
+            var lab = new LabClient(entry.Name, forward?.Address ?? entry.GetRoot()!, entry.Passcode, time);
             var monitor = new TeamMonitor(lab, forward, time);
             teams[entry.Name] = new(lab, forward, monitor, new(lab, monitor, time), new(lab, time));
         }

@@ -7,9 +7,10 @@ using DemoApp.Platform.Edge;
 namespace DemoApp.Features.Board;
 
 /// <summary>Calls one lab's public API. Each method throws <see cref="LabException"/> if its call fails.</summary>
+/// <param name="team">The team whose lab is meant. Only a lab that answers with this name is reset or deleted.</param>
 /// <param name="root">Ends with a slash.</param>
 /// <param name="passcode">Empty if there is none.</param>
-internal sealed class LabClient(Uri root, string passcode, TimeProvider time) : IDisposable
+internal sealed class LabClient(string team, Uri root, string passcode, TimeProvider time) : IDisposable
 {
     private const int WaitSeconds = 20;
 
@@ -56,6 +57,7 @@ internal sealed class LabClient(Uri root, string passcode, TimeProvider time) : 
     {
         using var request = Authorize(HttpMethod.Post, "api/v1/operations");
         request.Content = new StringContent("""{"kind":"reset"}""", Encoding.UTF8, "application/json");
+        await CheckTeamAsync(ct);
         return await WaitForAsync(request, ct);
     }
 
@@ -68,6 +70,7 @@ internal sealed class LabClient(Uri root, string passcode, TimeProvider time) : 
     public async Task RequestNewLabAsync(CancellationToken ct)
     {
         using var request = Authorize(HttpMethod.Delete, "api/v1/lab");
+        await CheckTeamAsync(ct);
         await SendAsync(request, CallTimeout, ct);
     }
 
@@ -153,6 +156,16 @@ internal sealed class LabClient(Uri root, string passcode, TimeProvider time) : 
         var request = new HttpRequestMessage(method, path);
         request.Headers.TryAddWithoutValidation("Authorization", $"Bearer {passcode}");
         return request;
+    }
+
+    /// <summary>The last poll is no proof, because another lab may have taken the address since.</summary>
+    private async Task CheckTeamAsync(CancellationToken ct)
+    {
+        var progress = await ReadProgressAsync(CallTimeout, ct);
+        if (!progress.BelongsTo(team))
+        {
+            throw LabException.OtherTeam(progress.Team);
+        }
     }
 
     private async Task<LabOperation> WaitForAsync(HttpRequestMessage request, CancellationToken ct)

@@ -23,4 +23,6 @@ internal sealed class LabException(LabProblem problem, string message) : Excepti
     public LabProblem Problem => problem;
 
     public static LabException WrongPasscode() => new(LabProblem.WrongPasscode, "The lab refuses the passcode in teams.json.");
+
+    public static LabException OtherTeam(string team) => new(LabProblem.OtherTeam, $"This is the lab of {team}. Check teams.json.");
 }

@@ -18,6 +18,8 @@ internal sealed record LabProgress(
     /// <summary>A lab of version 0.13.0 has none.</summary>
     public IReadOnlyList<LabPrediction> Predictions { get; init; } = [];
 
+    public bool BelongsTo(string team) => Team.Equals(team, StringComparison.OrdinalIgnoreCase);
+
     /// <summary>All rows share one table and one response, so a progress that no lab could have gets into neither.</summary>
     void IJsonOnDeserialized.OnDeserialized()
     {

@@ -4,8 +4,11 @@ namespace DemoApp.Platform.Edge;
 /// Keeps a request that asks for a dry run from changing anything, on any route. Where a plan exists the request becomes
 /// <c>?validateOnly=true</c>; otherwise it is refused. The one GET that writes is a view of the shop, which checks for itself.
 /// </summary>
-internal sealed class DryRunMiddleware(RequestDelegate next)
+/// <param name="advice">Ends a refusal, and says what the caller can do instead.</param>
+internal sealed class DryRunMiddleware(RequestDelegate next, string advice = DryRunMiddleware.PlanAdvice)
 {
+    private const string PlanAdvice = "To get an operation's plan, use POST /api/v1/operations/plan or the tool plan_operation.";
+
     public Task InvokeAsync(HttpContext http)
     {
         var request = http.Request;
@@ -25,8 +28,7 @@ internal sealed class DryRunMiddleware(RequestDelegate next)
             return next(http);
         }
 
-        var detail = $"Nothing was done: '{name}' asks for a dry run, and this request has none. "
-            + "To get an operation's plan, use POST /api/v1/operations/plan or the tool plan_operation.";
+        var detail = $"Nothing was done: '{name}' asks for a dry run, and this request has none. {advice}";
         return TypedResults.Problem(detail, statusCode: StatusCodes.Status400BadRequest, title: "No dry run").ExecuteAsync(http);
     }
 

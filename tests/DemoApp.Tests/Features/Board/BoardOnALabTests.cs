@@ -30,7 +30,7 @@ public sealed class BoardOnALabTests : IAsyncLifetime
         await using var board = await RunningBoard.StartAsync(
         [
             new() { Name = "team-1", Address = $"{lab.Address}", Passcode = RunningApplication.Passcode },
-            new() { Name = "wrong", Address = $"{lab.Address}", Passcode = "another-passcode" },
+            new() { Name = "copied", Address = $"{lab.Address}", Passcode = RunningApplication.Passcode },
         ]);
         await board.WaitForAsync("- otherTeam", team => team["problem"]);
         await board.WaitForAsync("200 200", team => team["shopStatus"]);
@@ -42,11 +42,11 @@ public sealed class BoardOnALabTests : IAsyncLifetime
         await board.WaitForAsync("504 504", team => team["shopStatus"]);
         await board.WaitForAsync("Silent Silent", team => team["progress"]?["outage"]?["bands"]?.AsArray().LastOrDefault()?["state"]);
 
-        await board.StartOverAsync(board.Token, ["team-1", "wrong"]);
+        await board.StartOverAsync(board.Token, ["team-1", "copied"]);
         var teams = await board.WaitForAsync("succeeded failed", team => team["startOver"]?["status"]);
 
         Assert.Equal(
-            ["Reset. Its results are kept.", "No reset is confirmed. The lab refuses the passcode in teams.json."],
+            ["Reset. Its results are kept.", "No reset is confirmed. This is the lab of team-1. Check teams.json."],
             teams.Select(team => $"{team!["startOver"]!["message"]}"));
         await board.WaitForAsync("abandoned abandoned", team => team["progress"]?["outage"]?["status"]);
 

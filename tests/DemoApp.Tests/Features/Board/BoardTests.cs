@@ -87,7 +87,7 @@ public sealed class BoardTests
     [InlineData("http://[::1]:8081/", Passcode, true)]
     public async Task Passcode_IsSentOnlyOverHttpsOrToLoopback(string address, string passcode, bool isSent)
     {
-        using var lab = new LabClient(new(address), passcode, TimeProvider.System);
+        using var lab = new LabClient("team-1", new(address), passcode, TimeProvider.System);
 
         // The call is cancelled before it starts, so nothing is sent anywhere.
         var error = await Record.ExceptionAsync(() => lab.StartResetAsync(new CancellationToken(canceled: true)));

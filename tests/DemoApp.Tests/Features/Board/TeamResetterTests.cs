@@ -8,6 +8,8 @@ namespace DemoApp.Tests.Features.Board;
 /// <summary>The board's <em>Start over</em> on labs that do not simply comply.</summary>
 public sealed class TeamResetterTests
 {
+    private static readonly string ProgressOfTeam2 = StubServer.Progress.Replace("team-1", "team-2", StringComparison.Ordinal);
+
     [Fact]
     [CiTier]
     public async Task Forget_OnALabThatDropsTheCall_IsTriedAgain_AndEndsOnlyWhenTheLabServes()
@@ -28,7 +30,7 @@ public sealed class TeamResetterTests
     [Fact]
     public async Task Forget_OnALabThatRefuses_FailsAtOnce_WithItsReason()
     {
-        await using var server = await StubServer.StartAsync(http => AnswerAsync(http, Results.Problem("Do it by hand.", statusCode: 422)));
+        await using var server = await StartRefusingLabAsync(Results.Problem("Do it by hand.", statusCode: 422));
 
         var outcome = await StartOverAsync(server, forget: true, "failed");
 
@@ -43,7 +45,7 @@ public sealed class TeamResetterTests
         var problem = Results.Problem(
             refusal.Detail, statusCode: refusal.Status, title: refusal.Title,
             extensions: new Dictionary<string, object?> { ["confirm"] = refusal.Confirm });
-        await using var server = await StubServer.StartAsync(http => AnswerAsync(http, problem));
+        await using var server = await StartRefusingLabAsync(problem);
 
         var outcome = await StartOverAsync(server, forget: false, "failed");
 
@@ -51,6 +53,58 @@ public sealed class TeamResetterTests
             "No reset is confirmed. Database full: the reset would delete data of the team. Confirm that with Start over in the team's "
             + "console, or choose Forget everything here.", $"{outcome["message"]}");
     }
+
+    [Fact]
+    public async Task Reset_WithAPasscodeThatTheLabRefuses_SaysSo()
+    {
+        await using var server = await StartRefusingLabAsync(Results.Unauthorized());
+
+        var outcome = await StartOverAsync(server, forget: false, "failed");
+
+        Assert.Equal("No reset is confirmed. The lab refuses the passcode in teams.json.", $"{outcome["message"]}");
+    }
+
+    [Theory]
+    [InlineData(false, "No reset is confirmed. This is the lab of team-2. Check teams.json.")]
+    [InlineData(true, "No new lab is confirmed. This is the lab of team-2. Check teams.json.")]
+    public async Task StartOver_OnAnotherTeamsLab_ChangesNothing_AndSaysWhoseItIs(bool forget, string message)
+    {
+        await using var server = await StubServer.StartAsync(http => http.Response.WriteAsync(ProgressOfTeam2));
+
+        var outcome = await StartOverAsync(server, forget, "failed");
+
+        Assert.Equal(message, $"{outcome["message"]}");
+        Assert.DoesNotContain(server.Requests, sent => sent.Path is "/api/v1/lab" or "/api/v1/operations");
+    }
+
+    [Fact]
+    public async Task Forget_OnALabThatNamesNoTeam_DeletesNothing()
+    {
+        await using var server = await StubServer.StartAsync(
+            http => AnswerAsync(http, http.Request.Path == "/api/v1/progress" ? Results.NotFound() : Results.Accepted()));
+
+        var outcome = await StartOverAsync(server, forget: true, "failed");
+
+        Assert.StartsWith("No new lab is confirmed. It is no team's lab.", $"{outcome["message"]}", StringComparison.Ordinal);
+        Assert.DoesNotContain(server.Requests, sent => sent.Path == "/api/v1/lab");
+    }
+
+    [Fact]
+    [CiTier]
+    public async Task Forget_WhenAnotherLabTakesTheAddressBeforeARetry_SparesIt()
+    {
+        var deletes = 0;
+        await using var server = await StubServer.StartAsync(http => http.Request.Path == "/api/v1/lab"
+            ? Results.StatusCode(++deletes == 1 ? 502 : 202).ExecuteAsync(http)
+            : http.Response.WriteAsync(deletes == 0 ? StubServer.Progress : ProgressOfTeam2));
+
+        var outcome = await StartOverAsync(server, forget: true, "failed");
+
+        Assert.Equal(("No new lab is confirmed. This is the lab of team-2. Check teams.json.", 1), ($"{outcome["message"]}", deletes));
+    }
+
+    private static Task<StubServer> StartRefusingLabAsync(IResult refusal) => StubServer.StartAsync(
+        http => http.Request.Path == "/api/v1/progress" ? http.Response.WriteAsync(StubServer.Progress) : AnswerAsync(http, refusal));
 
     private static async Task<JsonNode> StartOverAsync(StubServer server, bool forget, string status)
     {
