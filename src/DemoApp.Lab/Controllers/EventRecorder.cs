@@ -64,37 +64,33 @@ internal sealed partial class EventRecorder(IKubernetes client, TimeProvider tim
         }
     }
 
-    private async Task DecideAsync(IKubernetesObject<V1ObjectMeta> about, EventKey key, CancellationToken cancellationToken)
+    private Task DecideAsync(IKubernetesObject<V1ObjectMeta> about, EventKey key, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
-        switch (correlator.Decide(key, now))
+        return correlator.Decide(key, now) switch
         {
-            case EventDecision.Repeat repeat when await RepeatAsync(key, repeat, now, cancellationToken):
-                correlator.Wrote(key, repeat.Message, repeat.Name, repeat.Count);
-                break;
-            case EventDecision.Repeat { Message: var message }:
-                correlator.Lost(key, message);
-                await CreateAsync(about, key, message, now, cancellationToken);
-                break;
-            case EventDecision.Create { Message: var message }:
-                await CreateAsync(about, key, message, now, cancellationToken);
-                break;
-        }
+            EventDecision.Create create => CreateAsync(about, key, create.Message, now, cancellationToken),
+            EventDecision.Repeat repeat => RepeatAsync(about, key, repeat, now, cancellationToken),
+            EventDecision.Drop => Task.CompletedTask,
+        };
     }
 
-    /// <returns>Whether the event is still there.</returns>
-    private async Task<bool> RepeatAsync(EventKey key, EventDecision.Repeat repeat, DateTimeOffset now, CancellationToken cancellationToken)
+    /// <summary>Creates the event again if it is gone.</summary>
+    private async Task RepeatAsync(
+        IKubernetesObject<V1ObjectMeta> about, EventKey key, EventDecision.Repeat repeat, DateTimeOffset now,
+        CancellationToken cancellationToken)
     {
         var change = new { count = repeat.Count, lastTimestamp = now.UtcDateTime, message = repeat.Message };
         try
         {
             await client.CoreV1.PatchNamespacedEventAsync(
                 Patches.Merge(change), repeat.Name, key.Subject.Namespace, cancellationToken: cancellationToken);
-            return true;
+            correlator.Wrote(key, repeat.Message, repeat.Name, repeat.Count);
         }
         catch (HttpOperationException e) when (e.Is(HttpStatusCode.NotFound))
         {
-            return false;
+            correlator.Lost(key, repeat.Message);
+            await CreateAsync(about, key, repeat.Message, now, cancellationToken);
         }
     }
 

@@ -14,7 +14,7 @@ internal static class DatabaseMachine
             DatabaseInput.RecoveryStarted when state is { Phase: Awaiting, Host: not null } => state with { Phase = Recovering },
             DatabaseInput.RecoveryEnded ended => End(state, ended.Succeeded, effects),
             DatabaseInput.ClusterGone when state != DatabaseState.First => Leave(effects),
-            _ => state,
+            DatabaseInput.RecoveryStarted or DatabaseInput.ClusterGone => state,
         };
         return (next, effects);
     }

@@ -17,8 +17,7 @@ internal static class RecMachine
         {
             RecInput.Observed { Deleted: true } seen => Leave(state with { Seen = seen }, effects),
             RecInput.Observed seen => Observe(state with { Seen = seen }, seen, effects),
-            RecInput.Elapsed elapsed when elapsed.Timer == state.Timer => Elapse(state, effects),
-            _ => state,
+            RecInput.Elapsed elapsed => elapsed.Timer == state.Timer ? Elapse(state, effects) : state,
         };
         return (next, effects);
     }

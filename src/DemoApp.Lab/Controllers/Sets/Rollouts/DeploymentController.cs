@@ -46,35 +46,36 @@ internal sealed class DeploymentController(ClusterContext cluster, Informers inf
         }
     }
 
-    private async Task DoAsync(Rollout rollout, RolloutStep step, CancellationToken cancellationToken)
+    private Task DoAsync(Rollout rollout, RolloutStep step, CancellationToken cancellationToken)
     {
         var (apps, deployment, ns) = (cluster.Client.AppsV1, rollout.Deployment, rollout.Deployment.Metadata.NamespaceProperty);
-        switch (step)
+        return step switch
         {
-            case RolloutStep.Create { Set: var set }:
-                await apps.CreateNamespacedReplicaSetAsync(set, ns, cancellationToken: cancellationToken);
-                await ToldAsync(deployment, set, 0, Rollout.Size(set), cancellationToken);
-                break;
-            case RolloutStep.Scale(var set, var to):
-                var annotations = Revisions.Sizes(rollout.Replicas, rollout.Replicas + rollout.MaxSurge);
-                await PatchAsync(set,
-                    new { metadata = new { resourceVersion = set.Metadata.ResourceVersion, annotations }, spec = new { replicas = to } });
-                await ToldAsync(deployment, set, Rollout.Size(set), to, cancellationToken);
-                break;
-            case RolloutStep.Annotate mark:
-                await PatchAsync(mark.Set, new { metadata = new { annotations = mark.Annotations } });
-                break;
-            case RolloutStep.Forget { Set: var set }:
-                await apps.DeleteNamespacedReplicaSetAsync(set.Metadata.Name, ns, cancellationToken: cancellationToken)
-                    .Unless(HttpStatusCode.NotFound);
-                break;
-            case RolloutStep.Revise { Revision: var revision }:
-                var wanted = new Dictionary<string, string> { [Revisions.Revision] = $"{revision}" };
-                await apps.PatchNamespacedDeploymentAsync(
-                    Patches.Merge(new { metadata = new { annotations = wanted } }), deployment.Metadata.Name, ns,
-                        cancellationToken: cancellationToken);
-                break;
+            RolloutStep.Create { Set: var set } => CreateAsync(set),
+            RolloutStep.Scale(var set, var to) => ScaleAsync(set, to),
+            RolloutStep.Annotate mark => PatchAsync(mark.Set, new { metadata = new { annotations = mark.Annotations } }),
+            RolloutStep.Forget { Set: var set } => apps
+                .DeleteNamespacedReplicaSetAsync(set.Metadata.Name, ns, cancellationToken: cancellationToken)
+                .Unless(HttpStatusCode.NotFound),
+            RolloutStep.Revise { Revision: var revision } => AnnotateDeploymentAsync(new() { [Revisions.Revision] = $"{revision}" }),
+        };
+
+        async Task CreateAsync(V1ReplicaSet set)
+        {
+            await apps.CreateNamespacedReplicaSetAsync(set, ns, cancellationToken: cancellationToken);
+            await ToldAsync(deployment, set, 0, Rollout.Size(set), cancellationToken);
         }
+
+        async Task ScaleAsync(V1ReplicaSet set, int to)
+        {
+            var annotations = Revisions.Sizes(rollout.Replicas, rollout.Replicas + rollout.MaxSurge);
+            await PatchAsync(set,
+                new { metadata = new { resourceVersion = set.Metadata.ResourceVersion, annotations }, spec = new { replicas = to } });
+            await ToldAsync(deployment, set, Rollout.Size(set), to, cancellationToken);
+        }
+
+        Task AnnotateDeploymentAsync(Dictionary<string, string> annotations) => apps.PatchNamespacedDeploymentAsync(
+            Patches.Merge(new { metadata = new { annotations } }), deployment.Metadata.Name, ns, cancellationToken: cancellationToken);
 
         Task PatchAsync(V1ReplicaSet set, object change) =>
             apps.PatchNamespacedReplicaSetAsync(Patches.Merge(change), set.Metadata.Name, ns, cancellationToken: cancellationToken);
