@@ -43,8 +43,13 @@ internal sealed class ResettableLab : IResettableLab, IDisposable
     public async Task<string[]> DeleteBrokenKeysAsync(string cluster, CancellationToken ct) =>
         await keys.DeleteBrokenAsync(cluster, ct) ?? [];
 
-    public Task<bool?> AreOtherKeysLargerAsync(string cluster, CancellationToken ct) =>
-        keys.IsShopDataSmallerAsync(cluster, control.GetUsedMemory(cluster) / 2, ct);
+    public async Task<MemoryFiller> FindFillerAsync(string cluster, CancellationToken ct) =>
+        await keys.IsShopDataSmallerAsync(cluster, control.GetUsedMemory(cluster) / 2, ct) switch
+        {
+            true => MemoryFiller.OtherKeys,
+            false => MemoryFiller.ShopData,
+            null => MemoryFiller.Unknown,
+        };
 
     public Task<long?> DeleteOtherKeysAsync(string cluster, CancellationToken ct) => keys.DeleteOthersAsync(cluster, ct);
 

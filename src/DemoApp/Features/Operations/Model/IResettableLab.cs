@@ -32,12 +32,14 @@ internal interface IResettableLab
     /// <returns>The keys that it has deleted.</returns>
     Task<string[]> DeleteBrokenKeysAsync(string cluster, CancellationToken ct);
 
-    /// <summary>Returns whether keys that are not the shop's take most of the database's memory; null if it does not answer.</summary>
-    Task<bool?> AreOtherKeysLargerAsync(string cluster, CancellationToken ct);
+    Task<MemoryFiller> FindFillerAsync(string cluster, CancellationToken ct);
 
     /// <returns>The number of deleted keys; null if the database does not answer.</returns>
     Task<long?> DeleteOtherKeysAsync(string cluster, CancellationToken ct);
 }
+
+/// <summary>What takes most of a full database's memory. It is unknown while the database does not answer.</summary>
+internal enum MemoryFiller { Unknown, ShopData, OtherKeys }
 
 /// <summary>What is left of the last drill in the lab.</summary>
 internal enum DrillRemains

@@ -12,16 +12,6 @@ internal static class LabReset
     private const string StepId = "restore-lab";
     private const string StepName = "restore the lab's objects";
 
-    /// <summary>Says that the reset has the last step. That of an earlier release lacks it, and resumes without.</summary>
-    private const string LabDecision = "lab";
-
-    /// <summary>Says that the usual steps cannot be planned yet, or would give a drill's cause away.</summary>
-    private const string UnplannedDecision = "lab/unplanned";
-
-    private const string OtherKeysDecision = "lab/other-keys";
-
-    private const string LargestObjectsDecision = "lab/largest-objects";
-
     public static bool IsPartOf(Operation operation) =>
         operation.Steps is [.., { Id: { } id }] && id == $"{operation.Clusters[0]}/{StepId}";
 
@@ -36,11 +26,11 @@ internal static class LabReset
         var world = states.Current;
         var brokenKeys = await Task.WhenAll(world.Names.Where(world.Answers).Select(cluster => lab.FindBrokenKeysAsync(cluster, ct)));
         var full = await Task.WhenAll(
-            lab.FullClusters.Select(async cluster => (Cluster: cluster, AreOthersLarger: await lab.AreOtherKeysLargerAsync(cluster, ct))));
-        var clusters = full.ToLookup(database => database.AreOthersLarger, database => database.Cluster);
+            lab.FullClusters.Select(async cluster => (Cluster: cluster, Filler: await lab.FindFillerAsync(cluster, ct))));
+        var clusters = full.ToLookup(database => database.Filler, database => database.Cluster);
         return new(
-            lab.Compare(), lab.Drill != DrillRemains.None, [.. brokenKeys.SelectMany(keys => keys).Distinct()], [.. clusters[false]],
-            [.. clusters[true]]);
+            lab.Compare(), lab.Drill != DrillRemains.None, [.. brokenKeys.SelectMany(keys => keys).Distinct()],
+            [.. clusters[MemoryFiller.ShopData]], [.. clusters[MemoryFiller.OtherKeys]]);
     }
 
     /// <summary>Returns the draft of the lab's reset; the usual one if the lab cannot be restored.</summary>
@@ -48,7 +38,8 @@ internal static class LabReset
     {
         if (request.Decisions is { } stored)
         {
-            return stored.ContainsKey(LabDecision) ? usual with { Steps = ListSteps(usual, stored, world, isIdle: false) } : usual;
+            var restoresLab = stored.ContainsKey(LabResetDecision.RestoreLab);
+            return restoresLab ? usual with { Steps = ListSteps(usual, stored, world, isIdle: false) } : usual;
         }
         if (world.Inventory.Lab is not { } lab)
         {
@@ -57,10 +48,10 @@ internal static class LabReset
 
         var isDrilling = world.Running.Any(operation => operation.Subject == OperationSubject.Drill);
         var isPlanned = !isDrilling && CanPlanUsualSteps(lab, world);
-        var decisions = usual.Decisions.Add(LabDecision, "");
+        var decisions = usual.Decisions.Add(LabResetDecision.RestoreLab, "");
         if (!isPlanned)
         {
-            decisions = decisions.Add(UnplannedDecision, "");
+            decisions = decisions.Add(LabResetDecision.Unplanned, "");
         }
 
         // The reset starts only once its risks are confirmed, so each risk comes with the permission to delete.
@@ -68,14 +59,14 @@ internal static class LabReset
         if (!isDrilling && !lab.FullOfOtherKeys.IsEmpty)
         {
             risks = risks.Add(LabResetPlan.OtherKeysRisk(lab, world));
-            decisions = decisions.Add(OtherKeysDecision, "");
+            decisions = decisions.Add(LabResetDecision.DeleteOtherKeys, "");
         }
 
         // A story or a lesson cannot ask, and needs no room, because DemoApp's own writes may exceed the limit.
         if (!isDrilling && !request.IsUnattended && lab.Changes.Any(change => change.FillsMemory))
         {
             risks = risks.Add(LabResetPlan.LargestObjectsRisk(lab, world));
-            decisions = decisions.Add(LargestObjectsDecision, "");
+            decisions = decisions.Add(LabResetDecision.DeleteLargestObjects, "");
             lab = lab with { Changes = [.. lab.Changes.Select(DeleteIfItFillsMemory)] };
         }
 
@@ -117,13 +108,12 @@ internal static class LabReset
     private static ImmutableArray<OperationStep> ListSteps(
         OperationDraft usual, ImmutableDictionary<string, string> decisions, ObservedState world, bool isIdle)
     {
-        var isPlanned = !decisions.ContainsKey(UnplannedDecision);
+        var isPlanned = !decisions.ContainsKey(LabResetDecision.Unplanned);
         var restore = new OperationStep(world.Clusters[0].Name, StepId, StepName)
         {
             IsIdle = isIdle,
             IsConditional = true,
-            Act = (context, ct) => new LabResetAction(
-                context, isPlanned, decisions.ContainsKey(OtherKeysDecision), decisions.ContainsKey(LargestObjectsDecision)).RunAsync(ct),
+            Act = (context, ct) => new LabResetAction(context, decisions).RunAsync(ct),
         };
         return isPlanned ? [.. usual.Steps.Select(step => step with { IsForecast = true }), restore] : [restore];
     }

@@ -5,8 +5,8 @@ using DemoApp.Platform.Errors;
 namespace DemoApp.Features.Operations.Kinds.Labs;
 
 /// <summary>Brings the lab to its first state with a <see cref="RestoreLoop"/>, and collects what the result names.</summary>
-/// <param name="isPlanned">Whether the operation lists the usual steps.</param>
-internal sealed class LabResetAction(StepContext context, bool isPlanned, bool mayDeleteOtherKeys, bool mayDeleteLargestObjects)
+/// <param name="decisions">Has each <see cref="LabResetDecision"/> of the draft as a key.</param>
+internal sealed class LabResetAction(StepContext context, ImmutableDictionary<string, string> decisions)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
 
@@ -48,12 +48,14 @@ internal sealed class LabResetAction(StepContext context, bool isPlanned, bool m
         if (!end.HasFailed)
         {
             // A reset is unplanned only if something was wrong, which a round or the controllers have mended.
-            var hasChanged = !isPlanned || changes.Count > 0 || brokenKeys.Count > 0 || otherKeys > 0;
+            var hasChanged = IsDecided(LabResetDecision.Unplanned) || changes.Count > 0 || brokenKeys.Count > 0 || otherKeys > 0;
             end = hasChanged ? StepProgress.Done("restored") : StepProgress.Skipped("nothing differs");
         }
 
         return end with { Facts = CollectFacts().AddRange(end.Facts ?? []) };
     }
+
+    private bool IsDecided(string decision) => decisions.ContainsKey(decision);
 
     /// <summary>A drill goes back to its checkpoint first, which deletes what was created during it.</summary>
     private async Task WaitForDrillAsync(CancellationToken ct)
@@ -72,7 +74,7 @@ internal sealed class LabResetAction(StepContext context, bool isPlanned, bool m
     private async Task<StepProgress> RestoreObjectsAsync(bool isRoundDue, CancellationToken ct)
     {
         // A round takes the outage back in an order that keeps the shops serving, so that is left to it.
-        var pass = await lab.RestoreAsync(keepsOutage: isRoundDue, freesMemory: mayDeleteLargestObjects, ct);
+        var pass = await lab.RestoreAsync(keepsOutage: isRoundDue, freesMemory: IsDecided(LabResetDecision.DeleteLargestObjects), ct);
         changes.AddRange(pass.Changes.Where(change => change.Action != LabAction.Keep));
         kept = [.. pass.Changes.Where(change => change.Action == LabAction.Keep)];
         if ((pass.Pending ?? FindUnseenRec()) is { } pending)
@@ -109,14 +111,14 @@ internal sealed class LabResetAction(StepContext context, bool isPlanned, bool m
 
             // A round deletes the shop's data in a full database, so it must be known first that this is what fills it.
             var database = Wording.Database(world.Cluster(cluster));
-            switch (await lab.AreOtherKeysLargerAsync(cluster, ct))
+            switch (await lab.FindFillerAsync(cluster, ct))
             {
-                case null:
+                case MemoryFiller.Unknown:
                     return StepProgress.Waits(database);
-                case true when mayDeleteOtherKeys:
+                case MemoryFiller.OtherKeys when IsDecided(LabResetDecision.DeleteOtherKeys):
                     otherKeys += await lab.DeleteOtherKeysAsync(cluster, ct) ?? 0;
                     return StepProgress.Waits($"free memory of {database}");
-                case true:
+                case MemoryFiller.OtherKeys:
                     var reason = $"{database} is out of memory, mostly with keys that are not the shop's. "
                         + "Reset again, and confirm that they may be deleted";
                     return StepProgress.Failed(reason) with { Facts = StepFacts.Blocked.Of(true) };

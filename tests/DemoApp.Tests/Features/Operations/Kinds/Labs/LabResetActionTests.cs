@@ -113,7 +113,7 @@ public sealed class LabResetActionTests(RunningApplication program) : IClassFixt
 
         public Task<string[]> DeleteBrokenKeysAsync(string cluster, CancellationToken ct) => throw new NotSupportedException();
 
-        public Task<bool?> AreOtherKeysLargerAsync(string cluster, CancellationToken ct) => throw new NotSupportedException();
+        public Task<MemoryFiller> FindFillerAsync(string cluster, CancellationToken ct) => throw new NotSupportedException();
 
         public Task<long?> DeleteOtherKeysAsync(string cluster, CancellationToken ct) => throw new NotSupportedException();
     }
