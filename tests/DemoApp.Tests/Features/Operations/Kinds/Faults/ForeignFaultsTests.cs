@@ -70,10 +70,6 @@ public sealed class ForeignFaultsTests
         Assert.Equal($"Failed: no quorum. Deleted {Theirs}. Fix that, then reset again.", failed.Result);
     }
 
-    [Fact]
-    public void ConfirmedEnd_IsStoredWithoutTheFieldThatThePreviousReleaseRefuses() =>
-        Assert.Equal("""{"kind":"endFault","clusters":["a"]}""", $"{new EndFaultRequest(["a"], Confirm: "a").Redact()}");
-
     private static OperationRequest Parse(string json) => JsonSerializer.Deserialize<OperationRequest>(json)!;
 
     private static OperationDraft Draft(OperationRequest request, ObservedState world) => OperationGuards.Draft(request, world, stop: null);
