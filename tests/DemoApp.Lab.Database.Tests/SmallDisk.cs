@@ -40,10 +40,5 @@ internal sealed class SmallDisk : IDisposable
 
     public void Dispose() => Run("umount", "-l", Folder);
 
-    private static int Run(string program, params string[] arguments)
-    {
-        using var process = Process.Start(new ProcessStartInfo(program, arguments) { RedirectStandardError = true })!;
-        process.WaitForExit();
-        return process.ExitCode;
-    }
+    private static int Run(string program, params string[] arguments) => Process.RunAndCaptureText(program, arguments).ExitStatus.ExitCode;
 }

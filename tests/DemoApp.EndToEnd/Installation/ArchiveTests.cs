@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Http.Json;
+using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
@@ -65,7 +66,7 @@ public sealed partial class ArchiveTests(UnpackedArchive archive) : IClassFixtur
             Assert.Equal(42, (int)await redis.GetDatabase().ScriptEvaluateAsync("return 6 * 7"));
         }
 
-        await Tool.RunAsync("kill", ["-INT", $"{process.Id}"]);
+        process.Signal(PosixSignal.SIGINT);
         await process.WaitForExitAsync(Cancellation);
         Assert.True(process.ExitCode == 0, lines.Text);
         Assert.True(File.Exists(Path.Combine(archive.Home, ".local", "share", "DemoApp", "kubeconfig")));

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 using System.Text.RegularExpressions;
 using DemoApp.EndToEnd.Running;
 using Xunit;
@@ -47,7 +48,7 @@ public sealed partial class InstalledToolTests : IDisposable
             {
                 await HasAllItsPartsAsync(browser, page);
             }
-            await Tool.RunAsync("kill", ["-INT", $"{process.Id}"]);
+            process.Signal(PosixSignal.SIGINT);
             await process.WaitForExitAsync(TestContext.Current.CancellationToken);
             Assert.True(process.ExitCode == 0, lines.Text);
         }

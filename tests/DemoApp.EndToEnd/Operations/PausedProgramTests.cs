@@ -14,7 +14,7 @@ public sealed class PausedProgramTests(ProcessLab shared) : SharedLabTests(share
         var page = await browsers.OpenAsync($"{Lab.Address}admin");
         await Expect(page.Locator("[data-part=link]")).ToHaveAttributeAsync("data-link", "live");
 
-        await Tool.RunAsync("kill", ["-STOP", $"{Lab.Process.Id}"]);
+        Lab.Process.Signal(Signals.Stop);
         try
         {
             await Expect(page.Locator("[data-part=link]")).ToHaveAttributeAsync("data-link", "stale");
@@ -23,7 +23,7 @@ public sealed class PausedProgramTests(ProcessLab shared) : SharedLabTests(share
         }
         finally
         {
-            await Tool.RunAsync("kill", ["-CONT", $"{Lab.Process.Id}"]);
+            Lab.Process.Signal(Signals.Continue);
         }
 
         await Expect(page.Locator("[data-part=link]")).ToHaveAttributeAsync("data-link", "live");

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using System.Text.Json.Nodes;
 using DemoApp.EndToEnd.Deployment.Own;
 using DemoApp.EndToEnd.Operations;
@@ -238,9 +239,9 @@ public sealed class ScreenWalk : IAsyncDisposable
         await program.BannerAsync();
         await OpenAsync(program);
 
-        await redis.SignalAsync("STOP");
+        redis.Signal(Signals.Stop);
         await RecordAsync("plain-redis-silent", shop: "Silent");
-        await redis.SignalAsync("KILL");
+        redis.Signal(PosixSignal.SIGKILL);
         await RecordAsync("plain-redis-refused", shop: "Down");
         Assert.Empty(pending);
     }

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 
 namespace DemoApp.EndToEnd.Running;
 
@@ -34,13 +35,17 @@ internal sealed class ChildProcessHost : IProgramHost
 
     public Task<int> Exit { get; }
 
-    public Task InterruptAsync() => Tool.RunAsync("kill", ["-INT", $"{Process.Id}"]);
+    public Task InterruptAsync()
+    {
+        Process.Signal(PosixSignal.SIGINT);
+        return Task.CompletedTask;
+    }
 
     public async ValueTask DisposeAsync()
     {
         if (!Process.HasExited)
         {
-            await Tool.RunAsync("kill", ["-TERM", $"{Process.Id}"]);
+            Process.Signal(PosixSignal.SIGTERM);
             await ((Task)Exit).WaitAsync(StopTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
         lines.Dispose();

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 
@@ -73,7 +74,7 @@ internal sealed partial class Firefox : IAsyncDisposable
         }
         if (!process.HasExited)
         {
-            await Tool.RunAsync("kill", ["-TERM", $"{process.Id}"]);
+            process.Signal(PosixSignal.SIGTERM);
             using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(10));
             await process.WaitForExitAsync(patience.Token).ContinueWith(_ => { }, TaskScheduler.Default);
         }

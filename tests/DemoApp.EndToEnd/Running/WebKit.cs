@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
+using System.Runtime.InteropServices;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -100,7 +101,14 @@ internal sealed class WebKit : IAsyncDisposable
         foreach (var (process, output) in started)
         {
             // Xvfb removes its socket only if it is asked to end.
-            await (process.ProcessName == "Xvfb" ? Tool.RunAsync("kill", [$"{process.Id}"]) : Task.Run(() => process.Kill(true)));
+            if (process.ProcessName == "Xvfb")
+            {
+                process.Signal(PosixSignal.SIGTERM);
+            }
+            else
+            {
+                process.Kill(entireProcessTree: true);
+            }
             await process.WaitForExitAsync();
             output.Dispose();
         }

@@ -102,10 +102,7 @@ public sealed class ClientTests
 
     private static async Task<string> CliAsync(SiteDatabase site, params string[] args)
     {
-        var start = new ProcessStartInfo(PathTools.Find("redis-cli"), ["-p", $"{site.EndPoint.Port}", .. args]) { RedirectStandardOutput = true };
-        using var process = Process.Start(start)!;
-        var output = await process.StandardOutput.ReadToEndAsync(Ct);
-        await process.WaitForExitAsync(Ct);
-        return output.Trim();
+        var cli = await Process.RunAndCaptureTextAsync(PathTools.Find("redis-cli"), ["-p", $"{site.EndPoint.Port}", .. args], Ct);
+        return cli.StandardOutput.Trim();
     }
 }

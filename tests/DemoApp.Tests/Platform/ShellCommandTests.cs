@@ -39,8 +39,9 @@ public sealed class ShellCommandTests
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "there is no POSIX shell");
         string[] words = ["my lab $(touch ran)", "it's", "`id`", "a\\b", "*", "!!", "x;y&z|", "\"", "", "ü →", "#no", "-n"];
-        using var shell = Process.Start(new ProcessStartInfo("sh", ["-c", $"printf '[%s]' {ShellCommand.Of(words)}"]) { RedirectStandardOutput = true })!;
-        Assert.Equal(string.Concat(words.Select(word => $"[{word}]")), await shell.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken));
+        var shell = await Process.RunAndCaptureTextAsync(
+            "sh", ["-c", $"printf '[%s]' {ShellCommand.Of(words)}"], TestContext.Current.CancellationToken);
+        Assert.Equal(string.Concat(words.Select(word => $"[{word}]")), shell.StandardOutput);
     }
 
     [Fact]

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Runtime.InteropServices;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using DemoApp.EndToEnd.Running;
@@ -29,9 +30,10 @@ public sealed partial class OwnRedisTests
         await Expect(console.Locator(".setup")).ToContainTextAsync("The shop's commands work.");
         Assert.Equal(HttpStatusCode.UnprocessableEntity, (await demo.AskAsync(Requests.Reset)).Status);
 
-        foreach (var (signal, status, title) in new[] { ("STOP", 504, "Redis is silent"), ("KILL", 500, "Redis is down") })
+        foreach (var (signal, status, title) in
+            new[] { (Signals.Stop, 504, "Redis is silent"), (PosixSignal.SIGKILL, 500, "Redis is down") })
         {
-            await redis.SignalAsync(signal);
+            redis.Signal(signal);
             await demo.StatusBecomesAsync("/", status);
             await Expect(stage.Locator("#act")).ToHaveTextAsync(title);
             Assert.DoesNotMatch(KubernetesWords(), await stage.InnerTextAsync("body") + await console.InnerTextAsync("body"));
@@ -149,7 +151,7 @@ public sealed partial class OwnRedisTests
 
         Assert.Contains("TestdbNodes", (await OwnSetup.CheckAsync(flags)).Checks[0].Remedy, StringComparison.Ordinal);
         Assert.True((await OwnSetup.CheckAsync(withNodes)).Ok);
-        await primary.SignalAsync("KILL");
+        primary.Signal(PosixSignal.SIGKILL);
         Assert.Contains("names no primary", (await OwnSetup.CheckAsync(withNodes)).Checks[0].Remedy, StringComparison.Ordinal);
     }
 

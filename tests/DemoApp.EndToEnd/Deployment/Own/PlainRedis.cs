@@ -1,5 +1,7 @@
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 using DemoApp.EndToEnd.Running;
+using Xunit;
 
 namespace DemoApp.EndToEnd.Deployment.Own;
 
@@ -23,7 +25,7 @@ internal sealed class PlainRedis : IDisposable
 
     public Task<ToolAnswer> CallAsync(params string[] command) => Tool.RunAsync("redis-cli", ["-p", $"{port}", .. command]);
 
-    public async Task SignalAsync(string signal) => (await Tool.RunAsync("kill", [$"-{signal}", $"{server!.Id}"])).Succeeded();
+    public void Signal(PosixSignal signal) => Assert.True(server!.Signal(signal), "redis-server had already ended.");
 
     public void Dispose()
     {

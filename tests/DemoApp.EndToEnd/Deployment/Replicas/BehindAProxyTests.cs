@@ -1,4 +1,5 @@
 using System.Net;
+using System.Runtime.InteropServices;
 using System.Text.Json.Nodes;
 using DemoApp.EndToEnd.Running;
 using Xunit;
@@ -112,7 +113,7 @@ public sealed class BehindAProxyTests(SharedLab shared) : IClassFixture<SharedLa
         load.Failed.Clear();
         foreach (var replica in replicas.Take(2))
         {
-            await Tool.RunAsync("kill", ["-TERM", $"{replica.Process.Id}"]);
+            replica.Process.Signal(PosixSignal.SIGTERM);
             await Until.SeenAsync("503 of /readyz", () => replica.StatusAsync("/readyz"), status => status == 503);
             Assert.Equal(200, await replica.StatusAsync("/"));
             Assert.Equal(200, await replica.StatusAsync("/livez"));

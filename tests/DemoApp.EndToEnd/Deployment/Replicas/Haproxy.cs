@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
+using System.Runtime.InteropServices;
 using DemoApp.EndToEnd.Running;
 
 namespace DemoApp.EndToEnd.Deployment.Replicas;
@@ -40,7 +41,7 @@ internal sealed class Haproxy : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await Tool.RunAsync("kill", ["-TERM", $"{process.Id}"]);
+        process.Signal(PosixSignal.SIGTERM);
         await process.WaitForExitAsync();
         lines.Dispose();
         Directory.Delete(folder, recursive: true);

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using System.Runtime.InteropServices;
 using DemoApp.EndToEnd.Running;
 
 namespace DemoApp.EndToEnd.Deployment.Replicas;
@@ -66,7 +67,7 @@ internal sealed class Nginx : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await Tool.RunAsync("kill", ["-TERM", $"{process.Id}"]);
+        process.Signal(PosixSignal.SIGTERM);
         await process.WaitForExitAsync();
         lines.Dispose();
         Directory.Delete(folder, recursive: true);

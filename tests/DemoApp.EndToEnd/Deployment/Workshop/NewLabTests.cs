@@ -1,4 +1,5 @@
 using System.Net;
+using System.Runtime.InteropServices;
 using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
@@ -80,9 +81,9 @@ public sealed partial class NewLabTests
     }
 
     [Theory]
-    [InlineData("-KILL")]
-    [InlineData("-TERM")]
-    public async Task Signal_AfterTheRequest_EndsTheProgram_AndItsNextStartIsANewLab(string signal)
+    [InlineData(PosixSignal.SIGKILL)]
+    [InlineData(PosixSignal.SIGTERM)]
+    public async Task Signal_AfterTheRequest_EndsTheProgram_AndItsNextStartIsANewLab(PosixSignal signal)
     {
         await using var first = await DemoProgram.Launch("0.05", Team).WhenHealthyAsync();
         (await first.RedisAsync(0, "SET", "hello", "world")).Succeeded();
@@ -90,7 +91,7 @@ public sealed partial class NewLabTests
         await WaitForAsync(first, "/api/v1/progress", progress => $"{progress["step"]}" == "stake");
 
         await DeleteAsync(first, DemoProgram.Passcode);
-        (await Tool.RunAsync("kill", [signal, $"{first.Process.Id}"])).Succeeded();
+        Assert.True(first.Process.Signal(signal));
         await first.ExitAsync();
 
         await using var second = await DemoProgram.RestartAsync(first, Team);

@@ -54,10 +54,7 @@ public sealed class LabDirectoryTests : IDisposable
     {
         using var disk = new SmallDisk(Root);
         Open().Dispose();
-        using (var mount = Process.Start("mount", ["-o", "remount,ro", Root]))
-        {
-            mount.WaitForExit();
-        }
+        Process.Run("mount", ["-o", "remount,ro", Root]);
         Assert.Equal(
             $"Lab:DataDirectory {Root} is read-only. Make its disk writable, or set Lab:DataDirectory to another folder.", Refusal());
     }

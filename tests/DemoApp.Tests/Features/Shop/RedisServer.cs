@@ -44,9 +44,9 @@ internal sealed class RedisServer : IShopDatabase, IDisposable
         process = null;
     }
 
-    public void Freeze() => Signal("-STOP");
+    public void Freeze() => process!.Signal(Signals.Stop);
 
-    public void Thaw() => Signal("-CONT");
+    public void Thaw() => process!.Signal(Signals.Continue);
 
     public void Dispose() => Stop();
 
@@ -54,11 +54,5 @@ internal sealed class RedisServer : IShopDatabase, IDisposable
     {
         Stop();
         return ValueTask.CompletedTask;
-    }
-
-    private void Signal(string signal)
-    {
-        using var kill = Process.Start("kill", [signal, $"{process!.Id}"]);
-        kill.WaitForExit();
     }
 }
