@@ -43,6 +43,21 @@ public sealed class ExportTests
         Assert.Contains(ofOperation, each => each["Scopes"]!.AsArray().Any(scope => $"{scope!["OperationId"]}" == id));
     }
 
+    /// <summary>The tracing that is built into ASP.NET Core would export the query as it was sent.</summary>
+    [Fact]
+    public async Task SignInLink_ThatIsOpened_IsTracedWithoutItsToken()
+    {
+        await using var collector = new Collector();
+        await using var program = await DemoProgram.Launch("0.1", $"--Telemetry:Otlp={collector.Address}",
+            "--OTEL_EXPORTER_OTLP_PROTOCOL=http/protobuf", "--OTEL_BSP_SCHEDULE_DELAY=200").WhenHealthyAsync();
+
+        using var signedIn = await program.Http.GetAsync(program.SignInLink, TestContext.Current.CancellationToken);
+
+        Assert.True(signedIn.Headers.Contains("Set-Cookie"));
+        await Until.SeenAsync("the sign-in's span", () => IsTold(collector, "traces", "/admin/sign-in"), isExported => isExported);
+        Assert.DoesNotContain(program.SignInLink.Split("token=")[1], collector.Told("traces"), StringComparison.Ordinal);
+    }
+
     private static bool IsTold(Collector collector, string signal, string word) =>
         collector.Told(signal).Contains(word, StringComparison.Ordinal);
 
