@@ -12,6 +12,10 @@ public abstract class StoredDataTests(
 {
     private DemoProgram Program => data.Program;
 
+    protected virtual string ReportEnding => "healthy again";
+
+    protected virtual string Operations => "route:succeeded repair:succeeded break:succeeded";
+
     [Theory]
     [InlineData("demo-clustera", "default", "configmap", "{.data.text}", "written by release RELEASE")]
     [InlineData("demo-clusterb", "default", "configmap", "{.data.text}", "the other site")]
@@ -71,7 +75,7 @@ public abstract class StoredDataTests(
     {
         Assert.Contains((await JsonAsync("/api/v1/reports")).AsArray(), report => report!.Id() == reportId);
         var report = await ReportAsync();
-        Assert.Equal(("ended", "healthy again"), (report.Status(), $"{report["ended"]}"));
+        Assert.Equal(("ended", ReportEnding), (report.Status(), $"{report["ended"]}"));
         Assert.True(report["events"]!.AsArray().Count > 20 && report["seconds"]!["at"]!.AsArray().Count > 10, report.ToJsonString());
         foreach (var (form, words) in new[]
         {
@@ -91,7 +95,7 @@ public abstract class StoredDataTests(
     [Fact]
     public Task Operations_AreListed() => Until.SeenAsync(
         "the operations", async () => string.Join(' ', (await Program.OperationsAsync()).Select(one => $"{one!["kind"]}:{one["status"]}")),
-        seen => seen == "route:succeeded repair:succeeded break:succeeded");
+        seen => seen == Operations);
 
     private async Task AssertCartAsync(string cookies, string order)
     {
@@ -377,5 +381,50 @@ public abstract class StoredDataTests(
             "the refresh rate", async () => (int)(await JsonAsync("/api/v1/audience/refresh"))["seconds"]!, seconds => seconds == 7);
 
         public sealed class Data() : StoredData("release-8bef635e");
+    }
+
+    public sealed class Release9d865843(Release9d865843.Data stored)
+        : StoredDataTests(stored, "9d865843", "20270108-134247-demo-clustera", "Breaking demo-clustera"),
+            IClassFixture<Release9d865843.Data>
+    {
+        private const string Predictions =
+            "pods decided timesOut: refused=1 timesOut=2 works=3; connections decided some: all=2 none=0 some=1";
+
+        protected override string ReportEnding => "reset to the initial state";
+
+        protected override string Operations =>
+            "route:succeeded reset:succeeded repair:succeeded federate:succeeded break:succeeded story:succeeded";
+
+        [Fact]
+        public Task Cart_HasItsItemsOrderAndWrites_AndIgnoresAResend() => AssertCartAsync(
+            "cart=65b54cf8a12c56e65fc89070d12dfff0; writes=65b54cf8.2.demo-clustera:25.demo-clustera!1-1799415953310.demo-clusterb:1",
+            order: "B764DEB6");
+
+        [Fact]
+        public Task RefreshRate_IsTakenAgain() => Until.SeenAsync(
+            "the refresh rate", async () => (int)(await JsonAsync("/api/v1/audience/refresh"))["seconds"]!, seconds => seconds == 7);
+
+        [Fact]
+        public async Task Predictions_AreInTheTalkAndItsReport()
+        {
+            var talk = await JsonAsync("/api/v1/operations/story-1342ba0cf9bd");
+
+            Assert.Equal((Predictions, Predictions), (DescribePredictions(talk["story"]!), DescribePredictions(await ReportAsync())));
+        }
+
+        [Fact]
+        public Task Predictions_AreListedForTheAudience() => Until.SeenAsync(
+            "the talk's predictions", async () => DescribePredictions(await JsonAsync("/api/v1/audience")), seen => seen == Predictions);
+
+        private static string DescribePredictions(JsonNode owner) =>
+            string.Join("; ", owner["predictions"]!.AsArray().Select(prediction => Describe(prediction!)));
+
+        private static string Describe(JsonNode prediction)
+        {
+            var counts = prediction["counts"]!.AsObject().Select(count => $"{count.Key}={count.Value}").Order(StringComparer.Ordinal);
+            return $"{prediction["id"]} {prediction["state"]} {prediction["observed"]}: {string.Join(' ', counts)}";
+        }
+
+        public sealed class Data() : StoredData("release-9d865843");
     }
 }
