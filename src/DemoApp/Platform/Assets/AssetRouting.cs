@@ -1,4 +1,5 @@
 using DemoApp.Platform.Edge;
+using Microsoft.Net.Http.Headers;
 
 namespace DemoApp.Platform.Assets;
 
@@ -51,6 +52,9 @@ internal static class AssetRouting
         if (response.StatusCode is StatusCodes.Status200OK or StatusCodes.Status304NotModified)
         {
             response.Headers.CacheControl = Immutable;
+            // A first visit would download these with each of two dozen small files. The ETag is enough to validate one.
+            response.Headers.Remove(HeaderNames.LastModified);
+            response.Headers.Remove(HeaderNames.AcceptRanges);
         }
         return Task.CompletedTask;
     }

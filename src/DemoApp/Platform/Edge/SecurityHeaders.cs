@@ -20,6 +20,9 @@ internal static class SecurityHeaders
     /// <summary>Each policy names one worker's file, and nothing else (js/shop/away.js, js/shared/live-transports.js).</summary>
     private static readonly string FilePolicy = $"{Own}; require-trusted-types-for 'script'; trusted-types service-worker live-worker";
 
+    /// <summary>A page's scripts and styles obey the page's policy. Theirs can be short, which saves a phone 7 kB.</summary>
+    private static readonly StringValues PassiveFilePolicy = "default-src 'none'";
+
     private static readonly StringValues Policy =
         FilePolicy.Replace("script-src 'self'", $"script-src 'self' {ReloadScript.Hash}", StringComparison.Ordinal);
 
@@ -62,7 +65,7 @@ internal static class SecurityHeaders
     {
         if (path.StartsWithSegments("/assets"))
         {
-            return FilePolicy;
+            return IsPassive(path.Value!) ? PassiveFilePolicy : FilePolicy;
         }
         if (path.StartsWithSegments("/swagger"))
         {
@@ -74,6 +77,10 @@ internal static class SecurityHeaders
         }
         return HasFonts(path) ? FontPolicy : Policy;
     }
+
+    /// <summary>A worker and a drawing obey the policy of their own file.</summary>
+    private static bool IsPassive(string path) =>
+        Path.GetExtension(path.AsSpan()) is ".js" or ".css" && !path.EndsWith("-worker.js", StringComparison.Ordinal);
 
     private static bool HasFonts(PathString path) => FontPaths.Any(prefix => path.StartsWithSegments(prefix));
 
