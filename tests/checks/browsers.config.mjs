@@ -10,7 +10,7 @@ const mdn = createRequire(import.meta.url)("@mdn/browser-compat-data");
 
 const ATTENDEE_ENTRIES = ["js/shop/shop.js", "js/shop/failure.js", "js/shop/away-page.js", "js/shared/live-worker.js", "service-worker.js"];
 const ATTENDEE_SCRIPTS = [...withImports(ATTENDEE_ENTRIES.map((path) => `wwwroot/${path}`))];
-const ATTENDEE_STYLES = ["tokens", "base", "shop", "failure", "away"].map((name) => `wwwroot/css/${name}.css`);
+const ATTENDEE_STYLES = ["tokens", "base", "shop", "failure", "away", "room-card"].map((name) => `wwwroot/css/${name}.css`);
 
 /** A shared module counts as the attendees' as soon as one of their pages imports it. */
 function withImports(paths, found = new Set()) {

@@ -11,7 +11,7 @@ using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Shop;
-using DemoApp.Features.Shop.Answers;
+using DemoApp.Features.Shop.Pages;
 using DemoApp.Features.Sites;
 using DemoApp.Features.Stage;
 using DemoApp.Kubernetes;
@@ -70,10 +70,12 @@ internal static class HostingServices
         var (target, clusters) = (services.GetRequiredService<Target>(), services.GetRequiredService<ClusterWatchers>());
         var (sites, refresh) = (services.GetRequiredService<TestdbSites>(), services.GetRequiredService<RefreshRate>());
         var (observed, hidden) = (services.GetRequiredService<ObservationStream>(), services.GetRequiredService<HiddenStory>());
+        var cards = services.GetRequiredService<RoomCards>();
         return new(site => sites.Find(site)?.IsDown == true, () => refresh.Seconds)
         {
             HasPods = target.HasKubernetes,
-            Question = services.GetRequiredService<AttendeeAnswers>().Describe,
+            Card = cards.Create,
+            CardVersion = () => cards.Version,
             IsCauseHidden = () => hidden.IsOn,
             IsStarting = site => observed.Clusters.Any(cluster => cluster.Name == site && cluster.Diagnosis.IsStarting),
             IsCutOff = site => clusters.Find(site)?.Error is not null || sites.Find(site)?.Health.TunnelError is not null,

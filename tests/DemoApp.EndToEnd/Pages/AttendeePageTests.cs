@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Globalization;
 using System.Net;
 using System.Net.Http.Headers;
@@ -16,40 +15,19 @@ namespace DemoApp.EndToEnd.Pages;
 [Collection(nameof(PagesLab))]
 public sealed class AttendeePageTests(PagesLab lab) : PagesLabTests(lab)
 {
-    private const int Most = 60 * 1024;
     private const string Rate = "/api/v1/audience/refresh";
 
     [Fact]
     public async Task Page_WithAllItAsksFor_WeighsNoMoreThanSixtyKilobytes()
     {
-        var asked = new ConcurrentQueue<IRequest>();
-        var page = await Lab.OpenAsync(prepare: context =>
-        {
-            context.RequestFinished += (_, request) => asked.Enqueue(request);
-            return Task.CompletedTask;
-        });
+        var weight = new PageWeight();
+        var page = await Lab.OpenAsync(prepare: weight.WatchAsync);
         // A machine that was busy may have missed the deadline of the first answer; the fail page turns by itself.
         await Expect(page.Locator("#served")).ToBeVisibleAsync();
         var seen = await VisitsAsync(page);
         await Until.SeenAsync("two refreshes, by which all is loaded", () => VisitsAsync(page), visits => visits >= seen + 2);
 
-        var sizes = new List<(int Bytes, string What)>();
-        foreach (var request in asked.DistinctBy(request => request.Url).ToList())
-        {
-            var size = await request.SizesAsync();
-            var (body, head) = (size.ResponseBodySize, size.ResponseHeadersSize);
-            sizes.Add((body + head, $"{body} + {head} {new Uri(request.Url).PathAndQuery}"));
-        }
-        var sum = sizes.Sum(size => size.Bytes);
-        await File.WriteAllLinesAsync(Repository.Output("figures", "attendee-page.txt"),
-            [
-                .. sizes.OrderByDescending(size => size.Bytes).Select(size => size.What),
-                $"{sum} bytes in {sizes.Count} answers, headers included",
-            ],
-            TestContext.Current.CancellationToken);
-        Assert.Contains(sizes, size => size.What.EndsWith("/css/shop.css", StringComparison.Ordinal));
-        Assert.Contains(sizes, size => size.What.EndsWith("/js/shared/live.js", StringComparison.Ordinal));
-        Assert.True(sum <= Most, $"{sum} bytes:\n{string.Join('\n', sizes)}");
+        await weight.CheckAsync("attendee-page", "/css/shop.css", "/js/shared/live.js");
     }
 
     [Fact]

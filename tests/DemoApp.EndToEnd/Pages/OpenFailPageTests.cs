@@ -11,6 +11,27 @@ namespace DemoApp.EndToEnd.Pages;
 public sealed class OpenFailPageTests(SharedLab shared) : SharedLabTests(shared)
 {
     [Fact]
+    public async Task Page_ThatHasLostItsConnection_DoesNotCallTheNetworkFine()
+    {
+        await Lab.DoAsync("""{"kind":"fault","clusters":["demo-clustera"],"fault":"silent"}""");
+        await Lab.StatusBecomesAsync("/", 504);
+        var how = new BrowserNewContextOptions { ServiceWorkers = ServiceWorkerPolicy.Block };
+        var page = await (await BrowsersAsync()).OpenAsync($"{Lab.Address}", how, async context =>
+        {
+            // Playwright cannot intercept a shared worker's stream. The probe of /livez still works, so no dialog names an obstacle.
+            await context.AddInitScriptAsync("delete window.SharedWorker");
+            await context.RouteAsync("**/api/v1/live**", route => route.AbortAsync());
+            await context.RouteAsync("**/api/v1/live/**", route => route.AbortAsync());
+        });
+
+        await Expect(page.Locator("#pods-note")).ToHaveTextAsync("Connection lost, retrying.");
+        Assert.False(await page.GetByText("Your network is fine.").IsVisibleAsync());
+
+        await page.Context.UnrouteAllAsync();
+        await Expect(page.GetByText("Your network is fine.")).ToBeVisibleAsync();
+    }
+
+    [Fact]
     public async Task Page_FollowsTheOutageInPlace_BelievesItsOwnRequests_AndReturnsWithOneVisit()
     {
         var address = $"{Lab.Address}sites/demo-clustera";

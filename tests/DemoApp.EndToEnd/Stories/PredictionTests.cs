@@ -42,14 +42,14 @@ public sealed class PredictionTests
         await BecomesAsync(program, "pods open 3");
         await Expect(stage.Locator("#prediction")).ToContainTextAsync("3 have answered.");
         await Expect(console.Locator(".talk-say")).ToContainTextAsync("Predict");
-        await Expect(console.FrameLocator("iframe").Locator("#prediction")).ToBeHiddenAsync();
+        await Expect(console.FrameLocator("iframe").Locator("#room-card")).ToBeHiddenAsync();
 
         await program.AskAsync("", $"/{talk}/next?act=break");
         await Expect(phone.Locator(".failure [aria-pressed=true]")).ToHaveTextAsync("works");
         await cordon.LiftAsync();
         const string First = "pods decided 3 works=2 refused=0 timesOut=1 timesOut";
         await BecomesAsync(program, First);
-        await Expect(phone.Locator("#prediction")).ToContainTextAsync("You predicted: works, like one other. The shop timed out");
+        await Expect(phone.Locator("#room-card")).ToContainTextAsync("You predicted: works, like one other. The shop timed out");
         await Expect(stage.Locator("#prediction [data-happened]")).ToContainTextAsync("times out");
         await Expect(console.Locator(".talk-say")).ToContainTextAsync("1 of 3 predicted that.");
         Assert.Equal(409, await AnswerAsync(program, 1, "pods", "timesOut"));
@@ -59,7 +59,7 @@ public sealed class PredictionTests
         await program.AskAsync("", $"/{talk}/next?act=federate");
         const string Both = $"{First}, connections decided 1 all=1 some=0 none=0 some";
         await BecomesAsync(program, Both);
-        await Expect(phone.Locator(".shop #prediction")).ToContainTextAsync("You predicted: all. Some got a reply");
+        await Expect(phone.Locator("#room-card")).ToContainTextAsync("You predicted: all. Some got a reply");
         browsers.AssertNoComplaints();
         await browsers.ClosePagesAsync();
 

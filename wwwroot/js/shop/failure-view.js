@@ -57,10 +57,17 @@ export function showStatus({ pods, ready, quorum, cause }) {
   morph(byId("pods"), list);
   showPodsNote(ready, quorum);
   setText(byId("cause"), cause);
+  document.body.classList.remove("unheard");
+}
+
+/** One lost request names no obstacle yet, but the page can no longer call the network fine. */
+export function showConnectionLost() {
+  showPodsNote("", "Connection lost, retrying.");
+  document.body.classList.add("unheard");
 }
 
 /** @param {string} ready @param {string} quorum */
-export function showPodsNote(ready, quorum) {
+function showPodsNote(ready, quorum) {
   setText(byId("pods-ready"), ready);
   setText(byId("pods-quorum"), quorum);
 }

@@ -6,9 +6,10 @@ import * as view from "./failure-view.js";
 import { recordTexts } from "./morph.js";
 import { abortAfter, askForPage } from "./network.js";
 import { fieldsOf, followOutbox, outbox } from "./outbox-view.js";
-import { checkOnReturn, followPrediction, isSupported, showNotice, versionIn } from "./phone.js";
+import { checkOnReturn, isSupported, showNotice } from "./phone.js";
 import { refreshRate, startRefreshTimer } from "./refresh-timer.js";
 import { headOf, senderOf } from "./responses.js";
+import { followPage, followVersion, startCard } from "./room-card.js";
 import { subscribe } from "../shared/live.js";
 import { requestReload, rooted } from "../shared/root.js";
 
@@ -42,7 +43,7 @@ function start() {
   view.setServerTime(at);
   setInterval(view.showAge, 1000);
   followOutbox();
-  followPrediction(versionIn(document));
+  startCard();
   checkNetwork = guardNetwork(onBack, view.showObstacle);
   checkOnReturn(poll);
   followFeed(startRefreshTimer({ refresh: () => dispatch({ type: "roomRefresh" }), onFailed: checkNetwork }));
@@ -77,7 +78,7 @@ async function request(method) {
   if (state.wrapsErrors) query.set("errors", "200");
   const { href } = Object.assign(new URL(shopPath, location.href), { search: query.toString() });
   const { sender, status, page } = await askForPage(href, method);
-  followPrediction(versionIn(page));
+  followPage(page);
   await dispatch({ type: "response", sender, status, failure: view.readFailure(page), isCheck: method === "HEAD" }, page);
 }
 
@@ -94,7 +95,7 @@ function followFeed(followRate) {
       link = status.link;
       followRate(live?.feed.refreshSeconds);
       showNotice(live?.feed.notice);
-      followPrediction(live?.feed.prediction);
+      followVersion(live?.feed.prediction);
       // A stream that resumes without news sends only heartbeats, and a failed poll may have left its note.
       if (live && link === "live") onFeed(live.feed);
     },
@@ -119,7 +120,7 @@ async function poll() {
   const response = await fetch(rooted("/api/v1/live"), { cache: "no-store", redirect: "manual", signal: abortAfter(POLL_MS) })
     .catch(() => null);
   if (senderOf(headOf(response)) !== "demoApp") {
-    view.showPodsNote("", "Connection lost, retrying.");
+    view.showConnectionLost();
     checkNetwork();
   }
   const snapshot = response?.ok ? await response.json().catch(() => null) : null;

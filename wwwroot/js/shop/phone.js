@@ -16,14 +16,6 @@ export function showNotice(notice) {
   setText(/** @type {HTMLElement} */ (document.getElementById("notice")), notice);
 }
 
-/** @param {Document | null} page */
-export const versionIn = (page) => page?.getElementById("prediction")?.dataset.version;
-
-/** Loads the question's script only once there is a question. @param {string | null | undefined} version Null if there is none. */
-export function followPrediction(version) {
-  if (version !== undefined && (version ?? versionIn(document))) void import("./prediction.js").then(({ follow }) => follow(version));
-}
-
 /**
  * Hides what a page says from its return until it is up to date. That includes Back, where Safari restores even a no-store page.
  * @param {() => Promise<boolean>} check Brings the page up to date, and returns whether it could.

@@ -3,7 +3,7 @@ import { afterRefresh, cartVersion } from "./click-guard.js";
 import { importFresh, isEdited, morph } from "./morph.js";
 import { askForPage, chooseShopAction } from "./network.js";
 import { outbox } from "./outbox-view.js";
-import { followPrediction, versionIn } from "./phone.js";
+import { followPage } from "./room-card.js";
 import { reloadIfUpgraded, requestReload } from "../shared/root.js";
 
 // Without an outbox, the message is the server's.
@@ -52,7 +52,7 @@ const overlapsForm = (askedAt) => askedAt <= formAnsweredAt;
  */
 export function exchange(page, fresh) {
   if (reloadIfUpgraded(fresh.body.dataset.assetVersion)) return;
-  followPrediction(versionIn(fresh));
+  followPage(fresh);
   const bar = page.getElementById(BAR), freshBar = fresh.getElementById(BAR);
   if (!freshBar) bar?.remove();
   else if (!bar) page.getElementById("dock").append(importFresh(freshBar));

@@ -3,8 +3,9 @@ import { sendFormsInPlace } from './forms.js';
 import { guardNetwork } from './away.js';
 import { recordTexts } from './morph.js';
 import { refresh, restoreTyped } from './refresh.js';
-import { checkOnReturn, followPrediction, isSupported, showNotice, versionIn } from './phone.js';
+import { checkOnReturn, isSupported, showNotice } from './phone.js';
 import { refreshWhileAwaiting, startRefreshTimer } from './refresh-timer.js';
+import { followVersion, startCard } from './room-card.js';
 import { setText } from '../shared/dom/text.js';
 import { subscribe } from '../shared/live.js';
 
@@ -17,7 +18,7 @@ if (isSupported()) start();
 function start() {
   recordTexts(document.body);
   restoreTyped();
-  followPrediction(versionIn(document));
+  startCard();
   let isAway = false;
   const suspect = guardNetwork(onBack, onAway);
   const followRate = startRefreshTimer({ refresh: update, onFailed: suspect });
@@ -37,7 +38,7 @@ function start() {
       show(live.feed, isAway || link === 'stale');
       followRate(live.feed.refreshSeconds);
       showNotice(live.feed.notice);
-      followPrediction(live.feed.prediction);
+      followVersion(live.feed.prediction);
     },
   });
 

@@ -14,6 +14,7 @@ internal static class AudienceServices
         services.AddSingleton<RefreshRate>();
         services.AddSingleton<RoomNotice>();
         services.AddSingleton<RoomExperiment>();
+        services.AddSingleton<TakeawaysOffer>();
         services.AddSingleton<AttendeeRoster>();
         services.AddSingleton<AudienceView>();
         return services;

@@ -186,7 +186,7 @@ internal sealed record HeartbeatMessage(
     /// <summary>The line at the top of attendees' pages, about the emergency stop or a running lesson. Null if there is none.</summary>
     public string? Notice { get; init; }
 
-    /// <summary>Changes when attendees' pages have another question or result to show. It is absent while they have none.</summary>
+    /// <summary>Changes when attendees' pages have another card to show, such as a question. It is absent while they have none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Prediction { get; init; }
 }

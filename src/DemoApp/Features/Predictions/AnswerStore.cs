@@ -70,6 +70,15 @@ internal sealed class AnswerStore(Question question, DateTimeOffset openedAt)
         }
     }
 
+    /// <summary>Returns the attendee's answer that is counted, or null.</summary>
+    public Answer? Find(string attendee)
+    {
+        lock (gate)
+        {
+            return question.FindAnswer(choices.GetValueOrDefault(attendee).Answer);
+        }
+    }
+
     /// <summary>Adds an answer that was given before a restart, unless the attendee has another.</summary>
     public void Restore(string attendee, Answer answer)
     {

@@ -23,8 +23,6 @@ internal sealed class RoomPredictions(TimeProvider time)
     public AnswerShare[] Shares => talk is { IsRunning: true } running ? [.. running.Answers.Select(store => store.Share)] : [];
 
     /// <summary>Changes whenever phones have to show something else. An answer alone does not change it.</summary>
-    public string? Version => Shown is { } shown ? VersionOf(shown) : null;
-
     public static string VersionOf(Prediction prediction) =>
         $"{prediction.OpenedAt.ToUnixTimeMilliseconds()}-{(int)prediction.State}-{prediction.Answered}";
 

@@ -25,8 +25,11 @@ internal sealed record RoomStatus(Func<string, bool> IsShopDown, Func<int> Refre
 
     public Func<string, FailPageStatus> FailPage { get; init; } = _ => FailPageStatus.Unknown;
 
-    /// <summary>What the room's question shows to the attendee who made the request. Null if there is none.</summary>
-    public Func<HttpContext, AttendeeQuestion?> Question { get; init; } = _ => null;
+    /// <summary>The card for the attendee who made the request, on a page of that site's shop.</summary>
+    public Func<HttpContext, string?, RoomCardModel> Card { get; init; } = (_, _) => RoomCardModel.Empty;
+
+    /// <inheritdoc cref="RoomCardModel.Version"/>
+    public Func<string?> CardVersion { get; init; } = () => null;
 
     /// <summary>Tells attendees and programs whether an outage is intended.</summary>
     public string DescribeOrigin(Failure failure) => failure.Site switch

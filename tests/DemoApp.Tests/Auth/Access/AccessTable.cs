@@ -39,7 +39,7 @@ internal static partial class AccessTable
         new("POST", "/sites/{cluster}/cart", Caller.Anonymous, "/sites/demo-clustera/cart", "action=remove&product=none"),
         new("GET", "/api/v1/sites/{cluster}/shop", Caller.Anonymous, "/api/v1/sites/demo-clustera/shop"),
         new("POST", "/api/v1/sites/{cluster}/cart", Caller.Anonymous, "/api/v1/sites/demo-clustera/cart", """{"product":"none"}"""),
-        new("GET", "/prediction", Caller.Anonymous),
+        new("GET", "/room-card", Caller.Anonymous),
         new("POST", "/api/v1/predictions/{id}", Caller.Anonymous, "/api/v1/predictions/pods", """{"answer":"none"}"""),
         new("POST", "/api/v1/experiment", Caller.Anonymous),
         new("GET", "/api/v1/clusters/", Caller.Anonymous),

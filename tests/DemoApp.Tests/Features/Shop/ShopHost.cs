@@ -45,6 +45,8 @@ internal sealed partial class ShopHost : IAsyncDisposable
         set => handler.CookieContainer = value;
     }
 
+    public IServiceProvider Services => app.Services;
+
     public TestdbMonitor Monitor => app.Services.GetRequiredService<TestdbMonitor>();
 
     public EndpointProbes Endpoints => app.Services.GetRequiredService<EndpointProbes>();

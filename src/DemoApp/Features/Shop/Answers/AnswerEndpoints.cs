@@ -1,13 +1,13 @@
 using System.Text.Json.Serialization;
 using DemoApp.Features.Shop.Carts;
 using DemoApp.Platform.Edge;
-using DemoApp.Platform.Html;
+using DemoApp.Platform.Errors;
 using DemoApp.Redis;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace DemoApp.Features.Shop.Answers;
 
-/// <summary>Takes an attendee's answer as JSON or from the page's form, and gives an open page its question. Neither asks Redis.</summary>
+/// <summary>Takes an attendee's answer as JSON or from the page's form, without asking Redis.</summary>
 internal static class AnswerEndpoints
 {
     private const string Route = "/api/v1/predictions/{id}";
@@ -21,7 +21,6 @@ internal static class AnswerEndpoints
         // Routing chooses between the two by the content type, and by their order if there is none.
         app.MapPost(Route, TakeForm).WithOrder(1).RequireSameOrigin().DisableAntiforgery().ExcludeFromDescription()
             .Accepts<AnswerRequest>("application/x-www-form-urlencoded", "multipart/form-data");
-        app.MapGet("/prediction", ShowCard).ExcludeFromDescription().HasNoPrivateText().ShortCircuit();
     }
 
     private static NoContent TakeJson(string id, AnswerRequest body, HttpContext http, AttendeeAnswers answers)
@@ -32,16 +31,20 @@ internal static class AnswerEndpoints
 
     private static void TakeForm(string id, HttpContext http, AttendeeAnswers answers, TestdbSites sites)
     {
-        answers.Take(http, id, http.Request.Form["answer"]);
+        try
+        {
+            answers.Take(http, id, http.Request.Form["answer"]);
+            LateAnswerCookie.Delete(http);
+        }
+        catch (BadHttpRequestException late)
+            when (late.StatusCode == StatusCodes.Status409Conflict && FailureWriter.WantsHtml(http.Request))
+        {
+            // The page of a 409 would look like the outage.
+            LateAnswerCookie.Give(http);
+        }
         var site = sites.Find(http.Request.Form["site"].ToString()) ?? sites.Home;
         http.Response.StatusCode = StatusCodes.Status303SeeOther;
         http.Response.Headers.Location = http.Request.PathBase.Value + CartForm.PageOf(site.Config.Name);
-    }
-
-    private static HtmlResult ShowCard(string? site, HttpContext http, AttendeeAnswers answers)
-    {
-        http.Response.Headers.CacheControl = "no-store";
-        return new(PredictionCard.Create(new(site, answers.Describe(http))));
     }
 }
 

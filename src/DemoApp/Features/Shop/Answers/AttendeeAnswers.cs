@@ -2,7 +2,6 @@ using DemoApp.Features.Audience;
 using DemoApp.Features.Predictions;
 using DemoApp.Features.Shop.Carts;
 using DemoApp.Features.Shop.Writes;
-using DemoApp.Platform.Edge;
 using DemoApp.Platform.Html;
 
 namespace DemoApp.Features.Shop.Answers;
@@ -32,34 +31,41 @@ internal sealed class AttendeeAnswers(RoomPredictions room, AttendeeWrites write
         AnswerCookie.Give(http, open!, answer);
     }
 
-    /// <returns>Null if the page shows no question.</returns>
-    public AttendeeQuestion? Describe(HttpContext http)
+    /// <summary>Counts an answer from before a restart again. The quota applies, so a page view must have admitted the caller.</summary>
+    public void Restore(HttpContext http)
     {
-        if (room.Shown is not { } shown)
+        foreach (var open in room.Current.Where(asked => asked.State == PredictionState.Open))
         {
-            return null;
+            if (AnswerCookie.Read(http.Request, Question.Find(open.Id)!, open) is { } own
+                && CartCookie.Read(http.Request) is { } id && roster.Find(id) is { } attendee)
+            {
+                room.FindAnswers(open)?.Restore(attendee.Key, own);
+            }
         }
+    }
 
+    /// <summary>
+    /// Returns the caller's answer that is counted, or null. The cookie misses an answer whose reply was lost, so it only stands in for a
+    /// replica that knows none.
+    /// </summary>
+    public Answer? FindOwn(HttpRequest request, Prediction prediction)
+    {
+        var counted = CartCookie.Read(request) is { } id ? room.FindAnswers(prediction)?.Find(AudienceView.Hash(id)) : null;
+        return counted ?? AnswerCookie.Read(request, Question.Find(prediction.Id)!, prediction);
+    }
+
+    public CardContent Describe(HttpContext http, Prediction shown)
+    {
         var question = Question.Find(shown.Id)!;
-        var own = AnswerCookie.Read(http.Request, question, shown);
-        if (own is not null && shown.State == PredictionState.Open)
+        var own = FindOwn(http.Request, shown);
+        if (shown.State == PredictionState.Open)
         {
-            Restore(http, shown, own);
+            var buttons = question.Answers.Select(answer => new AnswerButton(answer.Id, answer.Text, IsChosen: answer == own));
+            return new QuestionCard(question.Id, question.Text, [.. buttons]);
         }
-        // The console and the stage ask the question themselves.
-        if (http.Request.IsFramed())
-        {
-            return null;
-        }
-        return new(RoomPredictions.VersionOf(shown), question.Id, question.Text)
-        {
-            Buttons = shown.State == PredictionState.Open ? [.. question.Answers.Select(ToButton)] : [],
-            Predicted = own?.Text,
-            Company = own is null ? "" : DescribeCompany(shown.Counts?.GetValueOrDefault(own.Id) - 1),
-            Result = shown.Result,
-        };
 
-        AnswerButton ToButton(Answer answer) => new(answer.Id, answer.Text, IsChosen: answer == own);
+        var company = own is null ? "" : DescribeCompany(shown.Counts?.GetValueOrDefault(own.Id) - 1);
+        return new ResultCard(question.Text, own?.Text, company, shown.Result);
     }
 
     private static string DescribeCompany(int? others) => others switch
@@ -70,13 +76,4 @@ internal sealed class AttendeeAnswers(RoomPredictions room, AttendeeWrites write
     };
 
     private static BadHttpRequestException Refuse(int status, string why) => new(why, status);
-
-    /// <summary>It counts only for an attendee whom a page view has admitted, so the quota applies here too.</summary>
-    private void Restore(HttpContext http, Prediction open, Answer own)
-    {
-        if (CartCookie.Read(http.Request) is { } id && roster.Find(id) is { } attendee)
-        {
-            room.FindAnswers(open)?.Restore(attendee.Key, own);
-        }
-    }
 }

@@ -38,7 +38,7 @@ public sealed class ShopPageModel
 
     internal string? Notice { get; init; }
 
-    internal AttendeeQuestion? Question { get; init; }
+    internal RoomCardModel Card { get; init; } = RoomCardModel.Empty;
 
     /// <summary>The idempotency key of the page's forms. They can share one, because submitting a form leaves the page.</summary>
     internal string FormRequestId { get; } = RequestId.Make();

@@ -34,7 +34,7 @@ public sealed class FailurePageModel
 
     internal string? Notice { get; }
 
-    internal AttendeeQuestion? Question { get; init; }
+    internal RoomCardModel Card { get; init; } = RoomCardModel.Empty;
 
     /// <summary>The word that the console and the stage also use for this kind of outage.</summary>
     internal string State => Failure.Kind == FailureKind.NoAnswer ? "Silent" : "Down";
