@@ -62,7 +62,7 @@ const ALLOWED_CSS = {
   allowProperties: [
     "accent-color", "color-scheme", "forced-color-adjust", "inset", "margin-inline", "outline", "overflow-anchor", "padding-block",
     "padding-inline", "paint-order", "print-color-adjust", "scroll-behavior", "scroll-margin-top", "scroll-padding-bottom",
-    "scrollbar-width", "text-size-adjust", "text-wrap",
+    "scroll-padding-top", "scrollbar-width", "text-size-adjust", "text-wrap",
   ],
   allowPropertyValues: {
     "align-content": ["safe"], "align-self": ["start"], "break-after": ["avoid"], height: ["fit-content"], "overflow-wrap": ["anywhere"],
