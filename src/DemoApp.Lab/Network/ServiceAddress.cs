@@ -159,7 +159,6 @@ internal sealed partial class ServiceAddress : IAsyncDisposable
 
     private async Task ConnectAsync(Socket client)
     {
-        await Task.Yield();
         var ready = backends;
         if (ready.IsEmpty)
         {
@@ -167,7 +166,9 @@ internal sealed partial class ServiceAddress : IAsyncDisposable
             return;
         }
 
+        // The backend is chosen before the next accept, so that a burst of connections gets them in turn too.
         var backend = ready[(int)((uint)Interlocked.Increment(ref next) % (uint)ready.Length)];
+        await Task.Yield();
         var connection = backend.Traffic.Connections.Add(client);
         var endedCleanly = false;
         try
