@@ -83,6 +83,7 @@ internal partial class Program
         builder.Services.AddDrill(builder.Configuration);
         builder.Services.AddTalk<LessonMeter>();
         builder.Services.AddStrategies();
+        builder.Services.AddExperiment();
         builder.Services.AddStage(builder.Configuration);
         builder.Services.AddWorkshop(builder.Configuration);
         builder.Services.AddLive();

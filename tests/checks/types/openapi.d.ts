@@ -1086,7 +1086,7 @@ export interface components {
         };
         EndReason: "Healthy" | "Reset" | "NextBreak" | "TooLong" | "Stopped" | "Interrupted";
         EventKind: "Reach" | "State" | "Recovery" | "Rec" | "Pods" | "Database" | "Endpoints" | "Federated" | "Route" | "Operation" | "Attendees" | "Finding" | "Faults";
-        ExperimentOutcome: "Replied" | "Failed";
+        ExperimentOutcome: "replied" | "failed";
         ExperimentReply: {
             outcome: components["schemas"]["ExperimentOutcome"];
             sentence: string;

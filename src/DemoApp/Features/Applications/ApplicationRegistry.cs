@@ -10,7 +10,7 @@ namespace DemoApp.Features.Applications;
 /// </summary>
 internal sealed class ApplicationRegistry : IClientObserver
 {
-    /// <summary>The client name of the route comparison. Like ReplicationWatch, it is not listed as an application.</summary>
+    /// <summary>The client name of the comparison and the experiment. Like ReplicationWatch, it is not listed as an application.</summary>
     public const string Comparing = "demoapp-comparison";
 
     private readonly TestdbMonitor monitor;

@@ -1,12 +1,17 @@
+using System.Text.Json.Serialization;
 using DemoApp.Platform;
 
 namespace DemoApp.Features.Audience;
 
-/// <summary>Whether Redis replied to a request of the experiment, or the client gave an error.</summary>
+/// <summary>What a request of the experiment got.</summary>
+[JsonConverter(typeof(EnumNameConverter<ExperimentOutcome>))]
 internal enum ExperimentOutcome
 {
-    Replied,
-    Failed,
+    /// <summary>Redis replied.</summary>
+    [JsonStringEnumMemberName("replied")] Replied,
+
+    /// <summary>The client gave an error, such as a timeout.</summary>
+    [JsonStringEnumMemberName("failed")] Failed,
 }
 
 /// <summary>How one request of the experiment ended.</summary>

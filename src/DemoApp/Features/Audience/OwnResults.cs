@@ -61,4 +61,5 @@ internal sealed record OwnResults(ImmutableDictionary<ExperimentSlide, Experimen
 /// <param name="Wait">The same for people, such as "5.5 s".</param>
 /// <param name="Title">The heading above the stopwatch.</param>
 /// <param name="Sentence">The text below it.</param>
-internal sealed record ExperimentReply(string Slide, ExperimentOutcome Outcome, double WaitedMs, string Wait, string Title, string Sentence);
+internal sealed record ExperimentReply(
+    string Slide, ExperimentOutcome Outcome, double WaitedMs, string Wait, string Title, string Sentence);

@@ -29,5 +29,5 @@ internal sealed record ExperimentView(
 internal sealed record WaitBar(string Label, ExperimentOutcome Outcome, double WaitedMs, string Wait, bool IsCurrent);
 
 /// <param name="Outcome">The kind of dot.</param>
-/// <param name="Text">Their number and median wait, such as "33 replies in 3.0 ms".</param>
+/// <param name="Text">Their number and wait, such as "33 replies within 3.0 ms".</param>
 internal sealed record DotLegend(ExperimentOutcome Outcome, string Text);

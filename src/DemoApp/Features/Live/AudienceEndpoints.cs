@@ -15,7 +15,8 @@ internal static class AudienceEndpoints
         "Returns the outcomes of attendees' last requests and of their writes. With ?tiles=N, also the last N outcomes, newest first.");
 
     private static Ok<AudienceAnswer> Get(
-        AudienceView audience, TestdbSites sites, RefreshRate refresh, RoomPredictions predictions, HttpContext http, int? tiles)
+        AudienceView audience, TestdbSites sites, RefreshRate refresh, RoomPredictions predictions, ExperimentObserver experiment,
+        HttpContext http, int? tiles)
     {
         http.Response.Headers.CacheControl = "no-store";
         var room = audience.Room;
@@ -28,6 +29,7 @@ internal static class AudienceEndpoints
         {
             Replicas = 1 + audience.Peers.Count,
             Predictions = predictions.Describe(),
+            Experiment = experiment.Describe(),
         });
 
         // Another replica may serve a site that this one does not have.

@@ -34,7 +34,8 @@ internal sealed class LoadSheddingMiddleware(RequestDelegate next)
     }
 
     private static bool IsShop(PathString path) =>
-        path == "/" || path.StartsWithSegments("/sites") || path.StartsWithSegments("/api/v1/sites");
+        path == "/" || path.StartsWithSegments("/sites") || path.StartsWithSegments("/api/v1/sites")
+        || path.StartsWithSegments("/api/v1/experiment");
 
     private async Task ShedAsync(HttpContext http, ExcessConnection connection)
     {

@@ -1,4 +1,5 @@
 using DemoApp.Features.Audience;
+using DemoApp.Features.Experiments;
 using DemoApp.Features.Predictions;
 using DemoApp.Features.Reports.Figures;
 using DemoApp.Platform.Files;
@@ -21,6 +22,9 @@ internal sealed record ReplicaRecord(
 
     /// <summary>The answers to the question before it. A replica that has stalled may not have published the last ones yet.</summary>
     public AnswerShare? EarlierAnswers { get; init; }
+
+    /// <summary>The results on the slide of the experiment that is shown. Null while there is none.</summary>
+    public ExperimentShare? Experiment { get; init; }
 
     public bool IsAliveAt(DateTimeOffset time) => time < (HasStopped ? At : At + Timeout);
 }

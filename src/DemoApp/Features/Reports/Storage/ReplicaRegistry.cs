@@ -1,5 +1,6 @@
 using System.Text.Json;
 using DemoApp.Features.Audience;
+using DemoApp.Features.Experiments;
 using DemoApp.Features.Live;
 using DemoApp.Features.Predictions;
 using DemoApp.Features.Reports.Figures;
@@ -14,8 +15,8 @@ namespace DemoApp.Features.Reports.Storage;
 /// process writes only its own, and reads the others from the watch.
 /// </summary>
 internal sealed class ReplicaRegistry(
-    ClusterRecords records, AudienceView audience, RoomPredictions predictions, ReportOptions options, TimeProvider time,
-    ILogger<ReplicaRegistry> logger)
+    ClusterRecords records, AudienceView audience, RoomPredictions predictions, ExperimentRunner experiment, ReportOptions options,
+    TimeProvider time, ILogger<ReplicaRegistry> logger)
 {
     private const string Prefix = "demoapp-replica-";
     private const string Key = "replica.v1";
@@ -37,18 +38,23 @@ internal sealed class ReplicaRegistry(
     /// <summary>Asks no API server.</summary>
     public SharedRun Find(RunShare share) => new(own, share, ReadPeers(), time.GetUtcNow());
 
-    /// <summary>From now on, adds the answers that other replicas publish, also those of one that has gone.</summary>
-    public void FollowAnswers() => records.Subscribe(() =>
-        predictions.Merge([.. ReadPeers().SelectMany(peer => new[] { peer.EarlierAnswers, peer.Answers }).OfType<AnswerShare>()]));
+    /// <summary>From now on, adds the answers and results that other replicas publish, also those of one that has gone.</summary>
+    public void FollowRoom() => records.Subscribe(() =>
+    {
+        var peers = ReadPeers();
+        predictions.Merge([.. peers.SelectMany(peer => new[] { peer.EarlierAnswers, peer.Answers }).OfType<AnswerShare>()]);
+        experiment.Merge(peers.Select(peer => peer.Experiment).OfType<ExperimentShare>());
+    });
 
-    /// <summary>Writes after new answers, when a run has begun, ended or was saved, and otherwise once for each heartbeat.</summary>
+    /// <summary>Writes after new answers or counts, when a run has begun, ended or was saved, and otherwise for each heartbeat.</summary>
     public async Task PublishAsync(IReadOnlyList<RunShare> runs, bool hasStopped, CancellationToken ct)
     {
         var (now, peers) = (time.GetUtcNow(), ReadPeers());
         audience.Peers = [.. peers.Where(peer => peer.IsAliveAt(now)).Select(peer => peer.Audience)];
         var (earlier, answers) = ShareAnswers();
-        var hasNewAnswers = (earlier, answers) != (own.EarlierAnswers, own.Answers);
-        var hasNews = hasStopped || hasNewAnswers || !runs.Select(Milestones).SequenceEqual(own.Runs.Select(Milestones));
+        var results = experiment.Share;
+        var hasRoomChanged = (earlier, answers, results?.Counts) != (own.EarlierAnswers, own.Answers, own.Experiment?.Counts);
+        var hasNews = hasStopped || hasRoomChanged || !runs.Select(Milestones).SequenceEqual(own.Runs.Select(Milestones));
         if (!hasNews && (now - own.At).Duration() < ReplicaRecord.Heartbeat)
         {
             return;
@@ -58,6 +64,7 @@ internal sealed class ReplicaRegistry(
         var next = own with
         {
             At = now, HasStopped = hasStopped, Runs = runs, Audience = attendees, Answers = answers, EarlierAnswers = earlier,
+            Experiment = results,
         };
         await records.PutAsync(own.Name, "replica", [new(Key, JsonSerializer.Serialize(next, LiveMessage.Options))], ct);
         own = next;

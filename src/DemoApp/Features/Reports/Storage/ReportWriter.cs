@@ -49,7 +49,7 @@ internal sealed partial class ReportWriter(
     public override Task StartAsync(CancellationToken cancellationToken)
     {
         runs.Ended += OnEnded;
-        replicas.FollowAnswers();
+        replicas.FollowRoom();
         return base.StartAsync(cancellationToken);
     }
 
