@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { cueOf, finaleOf, linesOf, upcomingCue } from "../../wwwroot/js/console/talk/cues.js";
 import { bandsOf } from "../../wwwroot/js/shared/band-data.js";
 import { lettersOf } from "../../wwwroot/js/shared/diagram/cluster.js";
-import { followCaption, withRepairHeld } from "../../wwwroot/js/shared/room-caption.js";
+import { followCaption } from "../../wwwroot/js/shared/room-caption.js";
 import { actPosition, clickerWord, followStory, nextLine } from "../../wwwroot/js/shared/story.js";
 import { at, feedOf, iso, record } from "./clusters.mjs";
 
@@ -36,13 +36,6 @@ test("Cue_AfterTheRepair_AnnouncesTheTakeawaysAndTheReset", () => {
   const repaired = { act: "repair", next: "reset", position: "repair" };
   assert.equal(nextLine(told(repaired), NOW), "Press forward (→) for the takeaways. That also resets everything.");
   assert.equal(nextLine(told(repaired, "paused"), NOW), "Paused. Forward shows the takeaways, and also resets everything.");
-});
-
-test("Stage_WhileATalkResets_KeepsTheRepairsCaptionUntilTheServersTime", () => {
-  const feed = feedOf(record("story"), 100), resetting = { ...feed.outage, phase: "Resetting", act: "reset" };
-  const titleAt = (now, repairShownUntil) =>
-    followCaption()(withRepairHeld({ ...feed, outage: { ...resetting, repairShownUntil } }, now)).caption.title;
-  assert.deepEqual([titleAt(at(104), iso(105)), titleAt(at(105), iso(105)), titleAt(at(104))], ["Repair", "Reset", "Reset"]);
 });
 
 test("Finale_HasThisOutagesTakeaways_AndClaimsOnlyALessonThatWentAsAnnounced", () => {

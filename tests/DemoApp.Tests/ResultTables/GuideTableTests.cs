@@ -17,8 +17,7 @@ public sealed class GuideTableTests
 
         yield return Field.List(
             "outage", $"screen {outage.Screen}", $"phase {outage.Phase}", $"act {outage.Act}", $"in {outage.Cluster}",
-            Field.If(outage.Ended, "ended"), outage.Lesson,
-            Field.If(outage.RepairShownUntil is not null, $"repair shown for {(outage.RepairShownUntil - world.Now)?.TotalSeconds} s"));
+            Field.If(outage.Ended, "ended"), outage.Lesson);
         yield return Field.Lines("ending", TakeawayTableTests.Summarize(outage.Ending));
         yield return Field.Lines("menu", Describe(outage.Lessons));
         var guide = Field.Lines("guide", Describe(view?.Next ?? NextStep.None));

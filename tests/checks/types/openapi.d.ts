@@ -1459,7 +1459,6 @@ export interface components {
             lesson?: string | null;
             lessons?: (components["schemas"]["LessonMenu"] | (never | null)) | null;
             phase: components["schemas"]["OutagePhase"];
-            repairShownUntil?: string | null;
             screen: components["schemas"]["Screen"];
         };
         OutageWait: {

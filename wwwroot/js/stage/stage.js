@@ -7,7 +7,6 @@ import { STALE_AFTER_MS } from "../shared/feed-state.js";
 import { duration } from "../shared/format.js";
 import { liveHistory } from "../shared/live-history.js";
 import { subscribe } from "../shared/live.js";
-import { withRepairHeld } from "../shared/room-caption.js";
 import { pollWhileVisible } from "../shared/visible-poll.js";
 import { linkWords, pageState } from "../shared/words.js";
 import { createStageActs } from "./stage-acts.js";
@@ -53,8 +52,8 @@ live = subscribe({
   },
 });
 
-function show(observed) {
-  const now = live?.now() ?? Date.now(), feed = withRepairHeld(observed, now), stale = staleMs !== null, history = liveHistory(feed);
+function show(feed) {
+  const now = live?.now() ?? Date.now(), stale = staleMs !== null, history = liveHistory(feed);
   part("badge").hidden = !feed.mode;
   part("badge").dataset.mode = feed.mode ?? "";
   setText(part("badge"), BADGES[feed.mode] ?? feed.mode);

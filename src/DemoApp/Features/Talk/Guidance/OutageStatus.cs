@@ -22,10 +22,6 @@ internal sealed record OutageStatus(OutagePhase Phase, Act Act, string? Cluster,
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Ending? Ending { get; init; }
 
-    /// <summary>While a talk's reset runs, the stage keeps the repair's caption until this time. At other times it is absent.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public DateTimeOffset? RepairShownUntil { get; init; }
-
     /// <summary>The id of the operation of the lesson that is playing, or whose result the screens show.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Lesson { get; init; }
@@ -52,6 +48,8 @@ internal sealed record OutageStatus(OutagePhase Phase, Act Act, string? Cluster,
         status = status.Screen switch
         {
             Screen.Lesson or Screen.LessonResult => status with { Cluster = lesson!.Lesson!.Cluster },
+            // The takeaways do not wait for the reset, but the phase does.
+            Screen.Closing when StoryEnding.FindResettingTalk(world) is not null => status with { Cluster = ending!.Cluster },
             Screen.Closing => status with { Phase = OutagePhase.Closed, Cluster = ending!.Cluster },
             Screen.Ending => status with { Cluster = ending!.Cluster },
             // The caption is about this cluster, although it has no outage yet.
@@ -59,7 +57,7 @@ internal sealed record OutageStatus(OutagePhase Phase, Act Act, string? Cluster,
                 status with { Cluster = lacking.Facts.Name },
             // A reset has skipped this ending, so the screens are back at the start.
             _ when ending is not null => status with { Cluster = world.Clusters[0].Name },
-            _ => status with { RepairShownUntil = StoryEnding.FindRepairShownUntil(world) },
+            _ => status,
         };
         // A stored story or lesson may be about a cluster that DemoApp no longer has.
         return world.Names.Contains(status.Cluster) ? status : status with { Cluster = outage.Cluster };
