@@ -8,6 +8,9 @@ import { describeEndpoints } from "./model.js";
 /** @typedef {import("./layout.js").Place} Place */
 /** @typedef {import("../svg.js").Box} Box */
 
+/** The operator's states of a recovery mean nothing to a room. @type {Record<string, string>} */
+const REC_WORDS = { RecoveryReset: "deletes its pods", RecoveringFirstPod: "starts one pod", Initializing: "starts the rest" };
+
 /**
  * @param {Site} site
  * @param {Place} place
@@ -201,7 +204,8 @@ function describeQuorum(quorum, needed, connected) {
 function drawRec({ rec }, panel, sites) {
   const x = panel.x + 20, y = panel.y + panel.height - 27, width = panel.width - 40;
   const stateWidth = Math.min(width - 70, Math.max(...sites.map((site) => textWidth(site.rec ?? "", TEXT, "code"))));
-  const names = ["Redis Enterprise cluster (rec)", "Redis cluster (rec)", "Redis cluster", "rec"];
+  const doing = REC_WORDS[rec ?? ""], explained = doing ? [`Redis cluster (rec) ${doing}`, `Cluster ${doing}`, `rec ${doing}`] : [];
+  const names = [...explained, "Redis Enterprise cluster (rec)", "Redis cluster (rec)", "Redis cluster", "rec"];
   return shape("g", {},
     label(names, { x, y, size: TEXT, width: width - stateWidth - 16, style: "soft" }),
     rec === null ? null : label(rec, { x: x + width, y, size: TEXT, width: stateWidth, anchor: "end", style: "code" }));
