@@ -109,7 +109,8 @@ test("Results_AfterAnOutageAndADrill_LinkToTheReportAndTheDebrief", () => {
   const drills = [{ id: "d1", title: "A busy day", outcome: "workedAround", seconds: 125 }];
   const resultsOf = (status) => guideAt({ step: "firstDrill", outage: { status, report: "r1", downtimeSeconds: 72 }, drills }).team.results;
   const debrief = { path: "/drill?debrief=d1", text: "A busy day: worked around in 2:05" };
-  assert.deepEqual(resultsOf("repaired"), [{ path: "/report/r1", text: "Your outage: 1:12 of downtime" }, debrief]);
+  assert.deepEqual(resultsOf("repaired"),
+    [{ path: "/report/r1", text: "Your outage: 1:12 of downtime" }, { path: "/takeaways", text: "Takeaways to keep" }, debrief]);
   assert.deepEqual(resultsOf("abandoned"), [debrief]);
 });
 

@@ -169,5 +169,5 @@ function resultsOf({ outage, drills }) {
     .map((drill) => ({ path: `/drill?debrief=${encodeURIComponent(drill.id)}`, text: drillWords(drill) }));
   if (outage?.status !== "repaired" || outage.report === null) return debriefs;
   const text = outage.downtimeSeconds === null ? "Your outage" : `Your outage: ${clockOf(outage.downtimeSeconds)} of downtime`;
-  return [{ path: `/report/${encodeURIComponent(outage.report)}`, text }, ...debriefs];
+  return [{ path: `/report/${encodeURIComponent(outage.report)}`, text }, { path: "/takeaways", text: "Takeaways to keep" }, ...debriefs];
 }
