@@ -11,7 +11,7 @@ internal sealed record Question(string Id, string Text, ImmutableArray<Answer> A
         [new(Works, "works"), new(Refused, "is refused"), new(TimesOut, "times out")]);
 
     public static Question Connections { get; } = new(
-        "connections", "Next, one Service gets both databases. Which new connections get a reply?",
+        "connections", "One Service gets both databases. Which new connections get a reply?",
         [new(All, "all"), new(Some, "some"), new(None, "none")]);
 
     public static ImmutableArray<Question> InOrder { get; } = [Pods, Connections];
