@@ -37,10 +37,10 @@ await withConsole({ viewport: { width: 1440, height: 900 } }, async (page, lab) 
     return other;
   }
 
-  /** @param {string} act @param {string} outcome */
-  async function forward(act, outcome) {
-    await page.getByText(`to start ${act}`).waitFor();
-    await page.keyboard.press("PageDown");
+  /** Skips the slides. @param {string} outcome */
+  async function startNextAct(outcome) {
+    await page.getByText("Press forward").waitFor();
+    await page.getByRole("button", { name: "Next act" }).click();
     await page.getByText(outcome).first().waitFor();
     await sleep(SETTLE_MS);
   }
@@ -50,20 +50,25 @@ await withConsole({ viewport: { width: 1440, height: 900 } }, async (page, lab) 
   const stage = await open("/stage", 1920, 1080), phone = await open("/", 390, 844);
   await phone.getByRole("button", { name: "Add Majority Mug" }).click();
 
-  await forward("Break", "lost all 3 Redis pods");
+  await startNextAct("lost all 3 Redis pods");
   await capturePage(page, "2-break-console");
   await capturePage(phone, "2-break-attendee");
-  await page.getByText("to start Fail over").waitFor();
+  await page.getByText("to show the library").waitFor();
   await captureStage(stage, "3-watch-stage", ["dark", "contrast", "light"]);
   const narrow = await open("/admin", 683, 640);
-  await narrow.getByText("to start Fail over").waitFor();
+  await narrow.getByText("to show the library").waitFor();
   await sleep(SETTLE_MS);
   await capturePage(narrow, "3-watch-narrow");
   await narrow.close();
-  await forward("Fail over", "to start Repair");
+  for (const slide of ["defaults", "timeout"]) {
+    await page.keyboard.press("PageDown");
+    await stage.locator(`[data-slide=${slide}] [data-current]`).waitFor();
+  }
+  await captureStage(stage, "3-timeout-stage");
+  await startNextAct("to show the kept connections");
   await captureStage(stage, "4-federate-stage");
   await capturePage(phone, "4-federate-attendee");
-  await forward("Repair", "for the takeaways");
+  await startNextAct("for the takeaways");
   await page.keyboard.press("PageDown");
   await page.getByText("to start Lose one pod").waitFor();
   await endedRun(lab);

@@ -35,6 +35,7 @@ function openStage(context, { presenter = false } = {}) {
   });
   globalThis.document = Object.assign(new EventTarget(), { createElement: () => new Element() });
   const head = { headline: new Element(), title: new Element(), text: new Element(), progress: new Element() };
+  head.remark = new Element();
   const acts = createStageActs(head), history = record("healthy");
 
   function captionAt(time, change = {}, status = "playing", ending = undefined) {
@@ -51,7 +52,7 @@ function openStage(context, { presenter = false } = {}) {
     return head.text.textContent;
   }
 
-  return { captionAt, pressForward, sent };
+  return { captionAt, pressForward, sent, remark: head.remark };
 }
 
 /** Opens a stage during a talk, and presses forward on it. */
@@ -91,6 +92,25 @@ test("Press_WhoseScreenGoesWhileTheSessionIsChecked_IsNotSent", async (context) 
   captionAt(1, {}, "succeeded", { story: "story-1" });
   await press;
   assert.deepEqual(sent, []);
+});
+
+test("Press_WhoseSlideGoesWhileTheSessionIsChecked_IsNotSent", async (context) => {
+  const { captionAt, pressForward, sent } = openStage(context, { presenter: true }), slides = ["defaults", "timeout", "ask-connections"];
+  captionAt(0, { slides, slide: null });
+  await pressForward();
+  const press = pressForward();
+  captionAt(1, { slides, slide: "timeout" });
+  await press;
+  assert.deepEqual(sent, ["operations/story-1/slides/defaults"]);
+});
+
+test("SignInNotice_OnASlide_StandsBelowIt_UntilTheNextSlide", async (context) => {
+  const { captionAt, pressForward, remark } = openStage(context), slides = ["defaults", "timeout"];
+  captionAt(0, { slides, slide: "defaults" });
+  await pressForward();
+  assert.match(remark.textContent, /Sign in/);
+  captionAt(1, { slides, slide: "timeout" });
+  assert.equal(remark.hidden, true);
 });
 
 test("SignInNotice_WhileNothingHappens_StaysForSixSeconds", async (context) => {

@@ -12,7 +12,7 @@ const cues = [
 
 function allLines(scene, clusters = 2) {
   const { feed } = loadScene(scene), room = { story: feed.operations.find(({ story }) => story), ending: null };
-  return scriptOf({ ...feed, clusters: feed.clusters.slice(0, clusters) }, room, { notes: { cues, predictions: [] }, hasPhones: true }).all;
+  return scriptOf({ ...feed, clusters: feed.clusters.slice(0, clusters) }, room, { notes: { cues, slides: [] }, hasPhones: true }).all;
 }
 
 test("LinesOfAllActs_BeforeTheFailover_HaveEachLineThatMayComeWithItsCondition", () => {

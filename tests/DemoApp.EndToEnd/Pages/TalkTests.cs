@@ -22,7 +22,7 @@ public sealed class TalkTests
         await using var cordon = await Cordon.CreateAsync(program);
 
         await Browsers.PressAsync(console, "Start the talk");
-        await ShowsAsync("Healthy", "This is a real shop", "to start Break");
+        await ShowsAsync("Healthy", "This is a real shop", "to show the first question");
         await console.GetByText("The same with kubectl").ClickAsync();
         var breakCommand = console.Locator(".copy-lines code", new() { HasText = "clusterRecovery" });
         await Expect(breakCommand).ToBeVisibleAsync();
@@ -33,6 +33,8 @@ public sealed class TalkTests
         // The press is repeated, because the stage may learn later than the console that Healthy is over.
         await Until.SeenAsync("the notice", PressOnStageAsync, text => text.Contains("Sign in at /admin", StringComparison.Ordinal));
         await console.GetByLabel("Auto-refresh phones").FocusAsync();
+        await TurnAsync("PageDown", "ask-pods", "Predict, by show of hands", "to start Break");
+        await Expect(stage.Locator("#slide")).ToContainTextAsync("Predict, by show of hands");
         await console.Keyboard.PressAsync("PageDown");
         await ShowsAsync("Break", "No pod, no quorum, no database.", "Press nothing. Waiting for the pods");
         await axe.CheckAsync(console, "talk");
@@ -42,7 +44,7 @@ public sealed class TalkTests
         await stage.Keyboard.PressAsync("PageDown");
         await Expect(stage.Locator("#act-words")).ToContainTextAsync("Waiting for the pods");
         await cordon.LiftAsync();
-        await ShowsAsync("Watch", "The pods are back, but the database is not", "to start Fail over");
+        await ShowsAsync("Watch", "The pods are back, but the database is not", "to show the first result");
 
         await Expect(stage.Locator("#headline")).ToHaveTextAsync("The pods are back. The database is not.");
         await Expect(stage.FrameLocator("iframe").Locator("h1")).ToContainTextAsync("504");
@@ -52,11 +54,32 @@ public sealed class TalkTests
         await Expect(stage.Locator("#act-words")).ToContainTextAsync("Paused.");
         await Expect(console.Locator(".talk-instruction")).ToContainTextAsync("Paused.");
         await console.Keyboard.PressAsync("b");
-        await ShowsAsync("Watch", "Every pod is green", "to start Fail over");
+        await ShowsAsync("Watch", "Every pod is green", "to show the first result");
+
+        // Back on the first slide returns to the diagram.
+        await TurnAsync("PageDown", "result-pods", "The shop timed out", "to show the library's defaults");
+        await console.Keyboard.PressAsync("PageUp");
+        await ShowsAsync("Watch", "Every pod is green", "to show the first result");
+        await TurnAsync("PageDown", "result-pods", "The shop timed out", "to show the library's defaults");
+        await TurnAsync("PageDown", "defaults", "Test clients are sending", "to show the timeout");
+        await TurnAsync("PageDown", "timeout", "one line: a timeout", "to show the second question");
+        await Expect(stage.Locator("#slide mark")).ToContainTextAsync("AddTimeout");
+        await Expect(stage.Locator("#slide [data-current]")).ToBeVisibleAsync();
+        await axe.CheckAsync(stage, "slide");
+        await axe.CheckAsync(console, "slide");
+        await TurnAsync("PageUp", "defaults", "Test clients are sending", "to show the timeout");
+        await TurnAsync("PageDown", "timeout", "one line: a timeout", "to show the second question");
+
+        // The cards' buttons are one click away, and the next slide takes their place again.
+        await console.GetByRole(AriaRole.Tab, new() { Name = "Overview" }).ClickAsync();
+        await Expect(console.Locator(".cluster-actions button").First).ToBeVisibleAsync();
+        await TurnAsync("PageDown", "ask-connections", "Predict, by show of hands", "to start Fail over");
 
         // The clicker also works while the focus is in the shop.
         await console.FrameLocator("iframe").Locator(".brand").PressAsync("ArrowRight");
-        await ShowsAsync("Fail over", "my cart is still there", "to start Repair");
+        await ShowsAsync("Fail over", "my cart is still there", "to show the kept connections");
+        await TurnAsync("PageDown", "one-connection", "Asking again does not help.", "to show the second result");
+        // The button skips the remaining slides.
         await console.GetByRole(AriaRole.Button, new() { Name = "Next act" }).ClickAsync();
         await ShowsAsync("Repair", "needs its own recovery", "for the takeaways. That also resets everything.");
         await Expect(breakCommand).ToHaveCountAsync(0);
@@ -94,7 +117,39 @@ public sealed class TalkTests
             await Expect(console.Locator(".talk-say")).ToContainTextAsync(line);
             await Expect(console.Locator(".talk h2")).ToContainTextAsync(act);
             await Expect(stage.Locator("#act")).ToHaveTextAsync(act);
+            await Expect(stage.Locator("#diagram")).ToBeVisibleAsync();
+            await Expect(console.Locator("#diagram")).ToBeVisibleAsync();
         }
+
+        async Task TurnAsync(string key, string slide, string line, string instruction)
+        {
+            await console.Keyboard.PressAsync(key);
+            await Expect(stage.Locator($"[data-slide={slide}]")).ToBeVisibleAsync();
+            await Expect(console.Locator($"[data-slide={slide}]")).ToBeVisibleAsync();
+            await Expect(console.Locator(".talk-say")).ToContainTextAsync(line);
+            await Expect(console.Locator(".talk-instruction")).ToContainTextAsync(instruction);
+        }
+    }
+
+    [Fact]
+    public async Task Slide_WhileTheCauseIsHidden_FillsAStageThatIsNotSignedIn_AndNamesNoPod()
+    {
+        await using var program = await DemoProgram.StartAsync("0.05", "--Story:Hidden=true");
+        await using var browsers = await Browsers.StartAsync();
+        var stage = await browsers.OpenAsync($"{program.Address}stage", 1280, 720);
+        var console = await browsers.OpenAsync(program.SignInLink);
+        await Browsers.PressAsync(console, "Start the talk");
+        foreach (var cue in (string[])["to start Break", "to show the library's defaults", "to show the timeout"])
+        {
+            await Expect(console.Locator(".talk-instruction")).ToContainTextAsync(cue);
+            await console.Keyboard.PressAsync("PageDown");
+        }
+
+        await Expect(stage.Locator("[data-slide=timeout] [data-current]")).ToBeVisibleAsync();
+        await Expect(stage.Locator("#slide")).Not.ToContainTextAsync("pod", new() { IgnoreCase = true });
+        await console.GetByRole(AriaRole.Button, new() { Name = "Next act" }).ClickAsync();
+        await Expect(stage.Locator("#diagram")).ToBeVisibleAsync();
+        browsers.AssertNoComplaints();
     }
 
     [Fact]
@@ -107,9 +162,10 @@ public sealed class TalkTests
         var projector = await browsers.OpenAsync($"{program.Address}replay", 1920, 1080);
         await Expect(projector.Locator(".replay-badge")).ToHaveTextAsync("SAMPLE REPLAY");
         await Browsers.PressAsync(console, "Start the talk");
-        await Expect(console.Locator(".talk-instruction")).ToContainTextAsync("to start Break");
-        await console.Keyboard.PressAsync("PageDown");
-        await Expect(console.Locator(".talk-instruction")).ToContainTextAsync("to start Fail over");
+        await Expect(console.Locator(".talk-instruction")).ToContainTextAsync("to show the first question");
+        await console.GetByRole(AriaRole.Button, new() { Name = "Next act" }).ClickAsync();
+        // Nobody saw the question, so it has no result.
+        await Expect(console.Locator(".talk-instruction")).ToContainTextAsync("to show the library's defaults");
         await console.GetByText("Pause, stop, clock and notes").ClickAsync();
         await console.GetByRole(AriaRole.Button, new() { Name = "Stop the story" }).ClickAsync();
         await projector.ReloadAsync();

@@ -11,7 +11,7 @@ namespace DemoApp.EndToEnd.Stories;
 /// <summary>Attendees predict, and the lab's outage decides. The rules themselves are in the table predictions.txt.</summary>
 public sealed class PredictionTests
 {
-    private const string Talk = """{"kind":"story","pause":"next"}""";
+    private const string Talk = """{"kind":"story","pause":"next","slides":true}""";
     private const string Team = "--Workshop:Team=team-1";
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
@@ -28,6 +28,7 @@ public sealed class PredictionTests
         Assert.Equal(409, await AnswerAsync(program, 1, "pods", "works"));
 
         var talk = await program.BeginAsync(Talk);
+        await ShowAsync("ask-pods");
         await PressAsync(phone, "is refused");
         await PressAsync(phone, "works");
         await Expect(phone.Locator("[aria-pressed=true]")).ToHaveTextAsync("works");
@@ -40,25 +41,30 @@ public sealed class PredictionTests
         Assert.Equal(403, await AnswerAsync(program, 2, "pods", "works", origin: "https://other.example"));
         Assert.Equal(409, await AnswerAsync(program, 1, "connections", "all"));
         await BecomesAsync(program, "pods open 3");
-        await Expect(stage.Locator("#prediction")).ToContainTextAsync("3 have answered.");
-        await Expect(console.Locator(".talk-say")).ToContainTextAsync("Predict");
+        await Expect(stage.Locator("#slide")).ToContainTextAsync("3 have answered");
+        await Expect(stage.Locator("#slide")).ToContainTextAsync("Predict, on your phone");
+        await Expect(console.Locator(".talk-say")).ToContainTextAsync("Predict, on your phone");
+        await Expect(console.Locator(".talk-next")).ToHaveTextAsync("3 have answered");
         await Expect(console.FrameLocator("iframe").Locator("#room-card")).ToBeHiddenAsync();
 
         await program.AskAsync("", $"/{talk}/next?act=break");
-        await Expect(phone.Locator(".failure [aria-pressed=true]")).ToHaveTextAsync("works");
+        await Expect(phone.Locator(".failure")).ToBeVisibleAsync();
         await cordon.LiftAsync();
         const string First = "pods decided 3 works=2 refused=0 timesOut=1 timesOut";
-        await BecomesAsync(program, First);
+        await BecomesAsync(program, $"{First}, connections open 0");
+        await ShowAsync("result-pods");
         await Expect(phone.Locator("#room-card")).ToContainTextAsync("You predicted: works, like one other. The shop timed out");
-        await Expect(stage.Locator("#prediction [data-happened]")).ToContainTextAsync("times out");
+        await Expect(stage.Locator("#slide [data-current]")).ToContainTextAsync("times out");
         await Expect(console.Locator(".talk-say")).ToContainTextAsync("1 of 3 predicted that.");
         Assert.Equal(409, await AnswerAsync(program, 1, "pods", "timesOut"));
 
+        await ShowAsync("ask-connections");
         await PressAsync(phone, "all");
         await BecomesAsync(program, $"{First}, connections open 1");
         await program.AskAsync("", $"/{talk}/next?act=federate");
         const string Both = $"{First}, connections decided 1 all=1 some=0 none=0 some";
         await BecomesAsync(program, Both);
+        await ShowAsync("result-connections");
         await Expect(phone.Locator("#room-card")).ToContainTextAsync("You predicted: all. Some got a reply");
         browsers.AssertNoComplaints();
         await browsers.ClosePagesAsync();
@@ -70,6 +76,9 @@ public sealed class PredictionTests
         await Until.SeenAsync(
             "the report's line", async () => (await restarted.PageAsync("/report")).Body,
             page => page.Contains("Attendees predicted: works 2, is refused 0, times out 1. The shop timed out", StringComparison.Ordinal));
+
+        Task ShowAsync(string slide) => Until.SeenAsync(
+            $"the slide {slide}", () => program.AskAsync("", $"/{talk}/slides/{slide}"), answer => answer.Status == HttpStatusCode.OK);
     }
 
     [Fact]
@@ -92,7 +101,7 @@ public sealed class PredictionTests
         await second.InterruptAsync();
         await first.AskAsync("", $"/{talk}/next?act=break");
 
-        await BecomesAsync(first, "pods decided 3 works=1 refused=1 timesOut=1 timesOut");
+        await BecomesAsync(first, "pods decided 3 works=1 refused=1 timesOut=1 timesOut, connections open 0");
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using DemoApp.Features.Console;
 using DemoApp.Features.Diagnosis;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Talk.Stories;
 using Xunit;
 
@@ -12,6 +13,14 @@ public sealed class SpeakerNotesTests
 
     [Fact]
     public void Cues_CoverEveryActInOrder() => Assert.Equal(StoryActs.All, Notes.Cues.Select(cue => cue.Act).Distinct());
+
+    [Fact]
+    public void Cues_CoverEverySlideInOrder() => Assert.Equal(
+        [
+            Slides.AskPods, Slides.ResultPods, Slides.Defaults, Slides.Timeout, Slides.AskConnections, Slides.OneConnection,
+            Slides.ResultConnections, Slides.Hedging,
+        ],
+        Notes.Slides.Select(cue => cue.Id));
 
     [Fact]
     public void Lines_OfTheBreak_CanBeSaidWhileThe500Lasts()

@@ -20,6 +20,7 @@ export type Condition = Received<Schemas["Condition"]>;
 export type Debrief = Received<Schemas["Debrief"]>;
 export type Drill = Received<Schemas["DrillView"]>;
 export type Ending = Received<Schemas["Ending"]>;
+export type Experiment = Received<Schemas["ExperimentView"]>;
 export type FailPageStatus = Received<Schemas["FailPageStatus"]>;
 export type FindingReceipt = Received<Schemas["FindingReceipt"]>;
 export type Guide = Received<Schemas["GuideView"]>;

@@ -107,9 +107,9 @@ async function setSignedIn(value) {
     const { createPresenter } = await orReload(import("./presenter.js"));
     const hosts = {
       guide: byId("guide"), talk: byId("talk"), panels: byId("guide-panels"), entry: guide.controls, foot: byId("guide-foot"),
-      room: byId("room"), setup: byId("view-setup"),
+      room: byId("room"), setup: byId("view-setup"), slide: byId("view-slide"),
     };
-    if (signedIn) presenter ??= createPresenter(hosts, { onChoice: guide.choose });
+    if (signedIn) presenter ??= createPresenter(hosts, { onChoice: guide.choose, onChange: tick, onSlide: views.offerSlide });
   }
   if (!signedIn) {
     presenter?.remove();

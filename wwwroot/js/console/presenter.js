@@ -8,15 +8,15 @@ import { createSetupCheck } from "./views/setup-check.js";
 
 /**
  * @param {import("./guide/controls.js").Hosts & { room: HTMLElement, setup: HTMLElement }} hosts
- * @param {import("./guide/controls.js").Handlers} handlers
+ * @param {import("./guide/controls.js").TalkHandlers & { onChange: () => void }} handlers
  */
 export function createPresenter(hosts, handlers) {
-  const rate = createRefreshRate(), signInHint = Array.from(hosts.setup.children);
+  const audience = createAudienceLine(handlers.onChange), rate = createRefreshRate(), signInHint = Array.from(hosts.setup.children);
   // A team has no room of phones, and causes its outage with kubectl.
   const team = hosts.guide.dataset.handout ? createTeamControls(hosts, handlers) : null;
   // A plain Redis has no operations, and the server renders its guide.
-  const controls = team || document.body.dataset.plain ? null : createGuideControls(hosts, handlers);
-  if (team === null) hosts.room.replaceChildren(createAudienceLine(), rate.element);
+  const controls = team || document.body.dataset.plain ? null : createGuideControls(hosts, handlers, audience);
+  if (team === null) hosts.room.replaceChildren(audience.element, rate.element);
   hosts.setup.replaceChildren(createSetupCheck());
   return {
     controls,

@@ -54,12 +54,15 @@ export function cancelOperation(id) {
 }
 
 /**
- * A press of forward names the act that the page shows as the next one, so the server can ignore it if the page lags.
- * @param {Story} operation @param {"next" | "pause" | "resume"} command @returns {Call<Operation>}
+ * A press names the act or the slide that the page takes for the next one, so a page that lags cannot skip anything.
+ * @param {Story} operation @param {import("./story.js").Command} command @returns {Call<Operation>}
  */
 export function tellStory({ id, story }, command) {
-  const query = command === "next" ? `?act=${story.next}` : "";
-  return call(`/api/v1/operations/${encodeURIComponent(id)}/${command}${query}`, { method: "POST" });
+  const path = `/api/v1/operations/${encodeURIComponent(id)}`;
+  if (command === "next") return call(`${path}/next?act=${story.next}`, { method: "POST" });
+  if (typeof command === "string") return call(`${path}/${command}`, { method: "POST" });
+  if (command.slide === null) return call(`${path}/slides`, { method: "DELETE" });
+  return call(`${path}/slides/${encodeURIComponent(command.slide)}`, { method: "POST" });
 }
 
 /** The plan of what takes an operation back. @returns {Call<Plan>} */

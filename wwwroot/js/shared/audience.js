@@ -52,12 +52,20 @@ export function askAudience(tiles = 0) {
   return getJson(`/api/v1/audience?tiles=${tiles}`, AbortSignal.timeout(TIMEOUT_MS));  // a dead network says nothing
 }
 
-export function createAudienceLine() {
+/** `current` returns the latest figures, or null before the first. `ask` gets new ones between two polls. */
+export function createAudienceLine(onAnswer) {
   const element = el("p.audience-line");
-  pollWhileVisible(element, async () => {
+  let current = null;
+
+  async function ask() {
     const audience = await askAudience();
     element.classList.toggle("stale", audience === null);
-    if (audience) setText(element, audienceWords(audience));
-  }, EVERY_MS);
-  return element;
+    if (audience === null) return;
+    current = audience;
+    setText(element, audienceWords(audience));
+    onAnswer();
+  }
+
+  pollWhileVisible(element, ask, EVERY_MS);
+  return { element, ask, current: () => current };
 }

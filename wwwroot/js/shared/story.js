@@ -3,8 +3,10 @@
 import { TITLES } from "./acts.js";
 import { duration } from "./format.js";
 import { clickerStep, isBlankKey } from "./keys.js";
+import { nextSlide, previousSlide, SLIDE_NAMES } from "./slides/order.js";
 
 /** @import { Feed, Story } from "../../../tests/checks/types/api.js" */
+/** @typedef {"next" | "pause" | "resume" | { slide: string | null }} Command Without a slide, the stage shows the clusters again. */
 
 const ACTS = Object.keys(TITLES);
 /** @type {Record<string, string>} */
@@ -40,14 +42,19 @@ export function currentAct({ story: { position, act } }) {
   return position ?? act;
 }
 
+/** Returns the slide that fills the stage, or null. @param {Story | null} operation */
+export function shownSlide(operation) {
+  return isActiveStory(operation) ? operation?.story.slide ?? null : null;
+}
+
 /** Returns "act 3 of 6", and the round if the story repeats. @param {string} act @param {Story} operation */
 export function actPosition(act, { story: { round, repeat } }) {
   return `act ${ACTS.indexOf(act) + 1} of ${ACTS.length}${repeat ? `, round ${round}` : ""}`;
 }
 
 /**
- * Returns what the forward key and the button Next act do. In a talk they wait until the phones have shown the act's outcome, because the
- * server would queue the next act, and the room would hardly see this one.
+ * Returns what the button Next act does. In a talk it waits until the phones have shown the act's outcome, because the server would
+ * queue the next act, and the room would hardly see this one.
  * @param {Story} operation
  * @param {number} now The server's time in milliseconds.
  * @returns {"next" | "resume" | "wait"}
@@ -57,6 +64,11 @@ export function forwardCommand(operation, now) {
   const isTooEarly = pause === null && (isUnderWay(operation) || now < Date.parse(holdUntil ?? ""));
   if (!isTooEarly) return "next";
   return operation.status === "paused" ? "resume" : "wait";
+}
+
+/** Returns the slide that the forward key shows before the next act, or null. @param {Story} operation @param {number} now */
+export function forwardSlide(operation, now) {
+  return forwardCommand(operation, now) === "next" ? nextSlide(operation.story) : null;
 }
 
 /** @param {Story} operation */
@@ -89,6 +101,8 @@ export function nextLine(operation, now) {
   if (hurry) return `${waitLine(operation)} The next act is queued.`;
   if (forwardCommand(operation, now) === "wait") return `Press nothing. ${waitLine(operation)}`;
   if (begunAt || waitsFor) return waitLine(operation);
+  const slide = forwardSlide(operation, now);
+  if (slide !== null) return `Press forward (→) to show ${SLIDE_NAMES[slide]}.`;
   if (nextAt === null && next === "reset") return "Press forward (→) for the takeaways. That also resets everything.";
   if (nextAt === null) return `Press forward (→) to start ${title}.`;
   const seconds = Math.ceil((Date.parse(nextAt) - now) / 1000);
@@ -99,6 +113,8 @@ export function nextLine(operation, now) {
 function pausedLine(operation, now) {
   const { next, begunAt, waitsFor } = operation.story, paused = waitsFor ? `Paused: ${waitsFor}` : "Paused.";
   if (next === "watch") return `${paused} The pods do not wait, but no further act starts.`;
+  const slide = forwardSlide(operation, now);
+  if (slide !== null) return `${paused} Forward shows ${SLIDE_NAMES[slide]}.`;
   const startsAct = begunAt === null && forwardCommand(operation, now) === "next";
   if (startsAct && next === "reset") return `${paused} Forward shows the takeaways, and also resets everything.`;
   return `${paused} Forward ${startsAct ? `starts ${TITLES[next]}` : "resumes"}.`;
@@ -110,13 +126,16 @@ function pausedLine(operation, now) {
  * @param {Story | null} story
  * @param {boolean} scrolls Whether the page needs the up and down arrows.
  * @param {number} now The server's time in milliseconds.
- * @returns {"next" | "pause" | "resume" | "wait" | null} "wait" is not sent: the page says what the act waits for.
+ * @returns {Command | "wait" | null} "wait" is not sent: the page says what the act waits for.
  */
 export function clickerWord(event, story, scrolls, now) {
   if (story === null || !isActiveStory(story)) return null;
   const step = clickerStep(event, scrolls);
-  if (step > 0) return forwardCommand(story, now);
-  if (step < 0) return "pause";
+  if (step > 0) {
+    const slide = forwardSlide(story, now);
+    return slide === null ? forwardCommand(story, now) : { slide };
+  }
+  if (step < 0) return shownSlide(story) === null ? "pause" : { slide: previousSlide(story.story) };
   if (!isBlankKey(event)) return null;
   return story.status === "paused" ? "resume" : "pause";
 }

@@ -1,11 +1,11 @@
 // The stage's headline and caption. A clicker can page through the acts of the story, until the room moves on to the next one.
-import { setSentence, setText } from "../shared/dom.js";
+import { setNotice, setSentence, setText } from "../shared/dom.js";
 import { TITLES } from "../shared/acts.js";
 import { tellStory, whoAmI } from "../shared/api.js";
 import { clickerStep, isForClicker } from "../shared/keys.js";
 import { createLessonClicker } from "../shared/lessons.js";
 import { followCaption } from "../shared/room-caption.js";
-import { clickerWord, forwardCommand, isActiveStory, waitLine } from "../shared/story.js";
+import { clickerWord, forwardCommand, isActiveStory, shownSlide, waitLine } from "../shared/story.js";
 import { createWitness } from "./stage-witness.js";
 
 /** What each act is about, for a presenter who pages ahead. These say nothing about the clusters. */
@@ -44,6 +44,7 @@ export function showCaption(head, { act, title, headline, text }) {
   head.progress.setAttribute("aria-label", `Act ${number} of ${ACTS.length}`);
 }
 
+/** `head` also has the element `remark`, which a slide shows in place of the caption. */
 export function createStageActs(head) {
   const follow = followCaption(), witness = createWitness(), clicker = createLessonClicker();
   let now = null, told = null, urgent = false, story = null, caption = null, refusedAt = -Infinity, waitedAt = -Infinity;
@@ -52,8 +53,9 @@ export function createStageActs(head) {
 
   function show() {
     if (urgent) return;
-    const shown = currentCaption();
-    showCaption(head, performance.now() - refusedAt < SIGN_IN_MS ? { ...shown, text: SIGN_IN } : shown);
+    const shown = currentCaption(), isRefused = performance.now() - refusedAt < SIGN_IN_MS;
+    showCaption(head, isRefused ? { ...shown, text: SIGN_IN } : shown);
+    setNotice(head.remark, isRefused ? SIGN_IN : remark());
   }
 
   function currentCaption() {
@@ -96,7 +98,7 @@ export function createStageActs(head) {
     refusedAt = isSignedOut ? performance.now() : -Infinity;
     show();
     // The press is dropped if the screen that it was meant for has gone meanwhile.
-    if (isSignedOut || pressedOn !== screen) return;
+    if (isSignedOut || pressedOn !== screen || shownSlide(pressedIn) !== shownSlide(story)) return;
     await (isActiveStory(pressedIn) ? tellStory(pressedIn, command) : clicker.send(command));
   }
 
@@ -107,7 +109,7 @@ export function createStageActs(head) {
 
   return {
     show(feed, nowMs) {
-      const statusBefore = story?.status, screenBefore = screen;
+      const storyBefore = story, screenBefore = screen;
       let act;
       ({ story, act, caption, closing, lesson } = follow(feed));
       screen = clicker.show(feed);
@@ -115,13 +117,15 @@ export function createStageActs(head) {
       shownAt = nowMs;
       witness.show(story);
       // The presenter has moved the story from the console, so the sign-in notice must not cover what the room should read.
-      if (act !== now || story?.status !== statusBefore || screen !== screenBefore) refusedAt = -Infinity;
+      const hasMoved = story?.status !== storyBefore?.status || shownSlide(story) !== shownSlide(storyBefore);
+      if (act !== now || hasMoved || screen !== screenBefore) refusedAt = -Infinity;
       // A preview ends when the room moves on, and when a story or an ending takes the clicker over.
       if (act !== now || isActiveStory(story) || screen !== screenBefore) told = now = act;
       hasActs = feed.clusters.every((cluster) => cluster.kubernetes !== false);
       urgent = false;
       show();
-      return { act: lesson === null ? caption.act : null, closing, lesson };
+      const lacksStory = feed.hiddenMode && story === null;
+      return { act: lesson === null ? caption.act : null, closing, lesson, slide: shownSlide(story), lacksStory };
     },
     /** Something else is more urgent than any act. */
     interrupt(title, text) {

@@ -1,5 +1,5 @@
 // The shop's address as a QR code; or, where phones cannot open it, what to set. It is large before the break. The key q or a click
-// lets it fill the screen, until the same again, Escape, or the next act.
+// lets it fill the screen, until the same again, Escape, or the next act or slide.
 import { getInvitation } from "../shared/api.js";
 import { el } from "../shared/dom.js";
 import { isLetter } from "../shared/keys.js";
@@ -7,7 +7,7 @@ import { rooted } from "../shared/root.js";
 
 export function createInvitation(figure) {
   const button = el("button", { type: "button", "aria-pressed": "false", title: "Enlarge the QR code (Q)", onclick: toggle });
-  let shown = null, shownAct = null;
+  let shown = null, shownAct = null, current = null;
 
   function enlarge(large) {
     figure.toggleAttribute("data-large", large);
@@ -25,6 +25,8 @@ export function createInvitation(figure) {
   });
 
   return {
+    /** Returns what phones still need, or null while that is unknown. */
+    current: () => current,
     /** `isWelcome` puts the code beside the diagram, large enough for the last row. */
     show(act, isWelcome) {
       if (act !== shownAct) enlarge(false);
@@ -36,7 +38,7 @@ export function createInvitation(figure) {
       const answer = await getInvitation(toForm);
       const print = JSON.stringify(answer);
       if (answer === null || print === shown) return;
-      shown = print;
+      [shown, current] = [print, answer];
       figure.toggleAttribute("data-closed", answer.startWith.length > 0);
       figure.replaceChildren(...(answer.startWith.length > 0 ? closed(answer) : open(answer, button, toForm)));
     },

@@ -7,6 +7,8 @@ import { STALE_AFTER_MS } from "../shared/feed-state.js";
 import { duration } from "../shared/format.js";
 import { liveHistory } from "../shared/live-history.js";
 import { subscribe } from "../shared/live.js";
+import { hasPhones } from "../shared/slides/model.js";
+import { createSlideView } from "../shared/slides/view.js";
 import { pollWhileVisible } from "../shared/visible-poll.js";
 import { linkWords, pageState } from "../shared/words.js";
 import { createStageActs } from "./stage-acts.js";
@@ -14,7 +16,6 @@ import { createStageApplications } from "./stage-applications.js";
 import { createClosing } from "./stage-closing.js";
 import { createStageDrill } from "./stage-drill.js";
 import { createInvitation } from "./stage-invitation.js";
-import { createStagePrediction } from "./stage-prediction.js";
 import { createStageShop } from "./stage-shop.js";
 import { showStop } from "./stage-stop.js";
 import { startThemes } from "./stage-theme.js";
@@ -23,18 +24,20 @@ import { createWall, MAX_TILES } from "./stage-wall.js";
 
 const AUDIENCE_POLL_MS = 1000;
 const BADGES = { lab: "LAB", real: "REAL" };
+const NO_SCENE = { act: null, closing: false, lesson: null, slide: null, lacksStory: false };
 
 const part = (id) => document.getElementById(id);
-const acts = createStageActs({ headline: part("headline"), title: part("act"), text: part("act-words"), progress: part("progress") });
+const acts = createStageActs(
+  { headline: part("headline"), title: part("act"), text: part("act-words"), progress: part("progress"), remark: part("remark") });
 const diagram = createDiagram(part("diagram")), bands = createBands(part("bands"));
 const invitation = createInvitation(part("invitation"));
 const shop = createStageShop(part("shop"));
 const closing = createClosing({ closing: part("closing"), result: part("lesson"), way: part("way") });
 const drill = createStageDrill(part("diagram"));
 const wall = createWall(part("wall"), part("wall-words"));
-const prediction = createStagePrediction(part("prediction"));
+const slides = createSlideView(part("slide"), { heading: "h1", onTurn: pollAudience });
 const asksForRefresh = followRefreshPrompt();
-let live = null, staleMs = null, audience = null, heardAt = 0;
+let live = null, staleMs = null, audience = null, heardAt = 0, scene = NO_SCENE;
 
 startThemes(document.documentElement);
 keepScreenAwake();
@@ -61,16 +64,23 @@ function show(feed) {
   // The age ticks every second, which a screen reader must not announce.
   part("act-words").setAttribute("aria-live", stale ? "off" : "polite");
   const quiz = drill.show(feed);
-  let scene = { act: null, closing: false, lesson: null };
+  scene = NO_SCENE;
   if (stale) acts.interrupt("Connection lost", `Retrying. Last update ${duration(staleMs)} ago.`);
   else if (quiz) acts.interrupt(...quiz);
   else scene = acts.show(feed, now);
   closing.show(feed, scene);
-  invitation.show(scene.act, scene.act === "healthy" && part("shop").hidden);
+  showSlide();
   if (!stale) shop.show(feed.clusters);
   showStop(part("stop"), feed.stop);
   diagram.update(feed, now, { stale, history, concealed: feed.hiddenMode, visits: scene.lesson?.visits });
   bands.update(feed, now, { stale, history });
+}
+
+function showSlide() {
+  // While the cause is hidden, only a presenter's feed has the story. The room's figures still name the experiment's slide.
+  const slide = scene.lacksStory ? audience?.experiment?.slide ?? null : scene.slide;
+  slides.show(slide, audience, hasPhones(invitation.current(), audience));
+  invitation.show(slide ?? scene.act, scene.act === "healthy" && part("shop").hidden && part("slide").hidden);
 }
 
 async function pollAudience() {
@@ -79,7 +89,8 @@ async function pollAudience() {
   if (audience) {
     const age = performance.now() - heardAt, isOld = age > STALE_AFTER_MS;
     wall.show(audience, isOld ? `${audienceWords(audience)} (${duration(age)} ago)` : audienceWords(audience), isOld);
-    prediction.show(isOld ? null : audience);
+    part("slide").toggleAttribute("data-old", isOld);
+    showSlide();
     part("prompt").hidden = isOld || !asksForRefresh(audience, live.feed.clusters.map(pageState).join(), performance.now());
   }
 }

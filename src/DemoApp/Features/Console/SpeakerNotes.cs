@@ -8,7 +8,7 @@ namespace DemoApp.Features.Console;
 
 /// <summary>The tables of docs/speaker-notes.md, so that the console shows what the printed page says.</summary>
 internal sealed partial record SpeakerNotes(
-    ImmutableArray<Cue> Cues, ImmutableArray<PredictionCue> Predictions, ImmutableArray<LessonCue> Lessons,
+    ImmutableArray<Cue> Cues, ImmutableArray<SlideCue> Slides, ImmutableArray<LessonCue> Lessons,
     ImmutableArray<AudienceQuestion> Questions)
 {
     public static SpeakerNotes Load()
@@ -17,16 +17,13 @@ internal sealed partial record SpeakerNotes(
         var lines = reader.ReadToEnd().ReplaceLineEndings("\n").Split('\n');
         return new(
             [.. ReadTable(lines, "act").Select(ToCue)],
-            [.. ReadTable(lines, "prediction").Select(ToPredictionCue)],
+            [.. ReadTable(lines, "slide").Select(row => new SlideCue(row["slide"], ToLines(row["say"])))],
             [.. ReadTable(lines, "lesson").Select(ToLessonCue)],
             [.. ReadTable(lines, "question").Select(row => new AudienceQuestion(row["question"], row["answer"]))]);
     }
 
     private static Cue ToCue(Dictionary<string, string> row) =>
         new(FindAct(row["act"]), row["the room sees"], ToLines(row["say"]));
-
-    private static PredictionCue ToPredictionCue(Dictionary<string, string> row) =>
-        new(row["prediction"], ToLines(row["while it is open"]), row["at its result"]);
 
     private static LessonCue ToLessonCue(Dictionary<string, string> row) =>
         new(LessonScript.All.Single(script => script.Title == row["lesson"]).Id, row["while it plays"], row["at its result"]);
@@ -65,9 +62,8 @@ internal sealed partial record SpeakerNotes(
 /// <param name="Act">The act's name in the API.</param>
 internal sealed record Cue(Act Act, string Sees, ImmutableArray<CueLine> Say);
 
-/// <param name="Id">The question's id.</param>
-/// <param name="Say">The lines that ask it.</param>
-internal sealed record PredictionCue(string Id, ImmutableArray<CueLine> Say, string Result);
+/// <param name="Id">The slide's name in the API.</param>
+internal sealed record SlideCue(string Id, ImmutableArray<CueLine> Say);
 
 /// <param name="Result">Fits only a lesson that went as announced.</param>
 internal sealed record LessonCue(string Id, string Playing, string Result);
@@ -88,6 +84,8 @@ internal enum TalkSetup
     WithCalico,
     WithAnotherFederation,
     OnTheRouteGroup,
+    IfAllReply,
+    IfSomeFail,
 }
 
 internal sealed record AudienceQuestion(string Question, string Answer);

@@ -4,10 +4,11 @@ import { progressOf } from "./progress.js";
 
 /** @import { Action, Feed, Guide, Story } from "../../../../tests/checks/types/api.js" */
 /**
- * @typedef {{ action: Action } | { command: "next" | "resume" | "wait" } | { closesLesson: true }} Press
+ * @typedef {{ action: Action } | { command: import("../../shared/story.js").Command | "wait" } | { closesLesson: true }} Press
  * @typedef {{ label: string, press: Press | null }} Button Without a press, it says what the guide waits for.
  * @typedef {object} Controls
  * @property {Button | null} [button] the next action
+ * @property {{ previous: Press | null, next: Press | null }} [slides] only in a talk with slides
  * @property {Action | null} [again] plays the open lesson again
  * @property {string} [cue] says what the clicker's forward key does
  * @property {import("../talk/script.js").Script | null} [script]

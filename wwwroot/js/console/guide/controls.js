@@ -3,9 +3,11 @@
 import { cancelOperation, closeLesson, showLessonResult, tellStory } from "../../shared/api.js";
 import { isForClicker } from "../../shared/keys.js";
 import { createLessonClicker, isFinale } from "../../shared/lessons.js";
-import { clickerWord } from "../../shared/story.js";
+import { hasPhones } from "../../shared/slides/model.js";
+import { clickerWord, shownSlide } from "../../shared/story.js";
 import { createActionDialog } from "../operations/action-dialog.js";
 import { followInvitation } from "../talk/invitation.js";
+import { createSlideTab } from "../talk/slide-tab.js";
 import { createTalkView } from "../talk/talk-view.js";
 import { createArrivals } from "./arrivals.js";
 import { createCommands } from "./commands.js";
@@ -13,21 +15,31 @@ import { createFoot } from "./foot.js";
 import { createNextAction } from "./next-action.js";
 import { closeFolds, revealAct } from "./reveal.js";
 
-/** @import { Action, Call } from "../../../../tests/checks/types/api.js" */
+/** @import { Action, Audience, Call } from "../../../../tests/checks/types/api.js" */
 /** @import { GuideModel, Room } from "./model.js" */
-/** @typedef {Record<"guide" | "talk" | "panels" | "entry" | "foot", HTMLElement>} Hosts `guide` carries the server's texts in its dataset. */
+/**
+ * `guide` carries the server's texts in its dataset.
+ * @typedef {Record<"guide" | "talk" | "panels" | "entry" | "foot" | "slide", HTMLElement>} Hosts
+ */
 /** @typedef {{ onChoice: (choice: Partial<import("./choices.js").Choices>) => void }} Handlers */
+/** @typedef {Handlers & { onSlide: (slide: string | null) => void }} TalkHandlers */
 
-/** @param {Hosts} hosts @param {Handlers} handlers */
-export function createGuideControls(hosts, { onChoice }) {
+/** @param {Hosts} hosts @param {TalkHandlers} handlers @param {{ ask: () => unknown, current: () => Audience | null }} audience */
+export function createGuideControls(hosts, { onChoice, onSlide }, audience) {
   const { dataset } = hosts.guide, notes = JSON.parse(dataset.notes ?? "{}"), explanations = JSON.parse(dataset.explanations ?? "[]");
   const dialog = createActionDialog({ onToggle: (hasDialog) => onChoice({ hasDialog }) });
   const talk = createTalkView({ notes, onCommand: tell }), next = createNextAction({ onPress });
   const commands = createCommands(dataset.kubeconfig);
   const foot = createFoot({ onAction: startAction, onCommand: tell, onChoice, explanations });
   const lessons = createLessonClicker(), invitation = followInvitation(), arrivals = createArrivals();
+  const slide = createSlideTab(hosts.slide, { onTurn: audience.ask, offerTab: onSlide });
   /** @type {GuideModel | null} */
   let shown = null;
+
+  /** @returns {import("../talk/script.js").Speaker} */
+  function speaker() {
+    return { notes, audience: audience.current(), hasPhones: hasPhones(invitation.current(), audience.current()) };
+  }
 
   /** Resolves when the page shows the effect: the operation, or the dialog. @param {Action} action */
   async function startAction(action) {
@@ -40,7 +52,7 @@ export function createGuideControls(hosts, { onChoice }) {
     next.showError(response.ok ? "" : response.sentence);
   }
 
-  /** @param {"next" | "pause" | "resume" | "stop" | "wait"} command */
+  /** @param {import("../../shared/story.js").Command | "stop" | "wait"} command */
   function tell(command) {
     const story = shown?.room.story;
     if (!story) return;
@@ -109,8 +121,7 @@ export function createGuideControls(hosts, { onChoice }) {
     startAction,
     /** @param {{ id: string }} entry */
     reopen: ({ id }) => send(id === "ending" ? closeLesson() : showLessonResult(id)),
-    /** @returns {import("../talk/script.js").Speaker} */
-    speaker: () => ({ notes, hasPhones: invitation.current()?.startWith.length === 0 }),
+    speaker,
     /** @param {GuideModel} model */
     show(model) {
       const { feed, room, controls } = model;
@@ -121,6 +132,7 @@ export function createGuideControls(hosts, { onChoice }) {
       arrivals.show(feed);
       lessons.show(feed);
       if (controls.script) talk.show(controls.script, room);
+      slide.show(shownSlide(room.story), speaker());
       next.show(model, controls);
       commands.show(controls);
       foot.show(model, controls.foot, invitation.current());
@@ -129,6 +141,7 @@ export function createGuideControls(hosts, { onChoice }) {
     },
     remove() {
       dialog.close();
+      slide.remove();
       document.removeEventListener("keydown", onKey, { capture: true });
       for (const host of [hosts.talk, hosts.panels, hosts.entry, hosts.foot]) host.replaceChildren();
     },

@@ -16,7 +16,10 @@ const ERROR_MS = 5000;
 export function createNextAction({ onPress }) {
   const label = el("span"), button = el("button.guide-button", { type: "button" }, label);
   const again = el("button.button-quiet", { type: "button" }, "Play it again");
-  const buttons = controls("div.guide-next", button, again, el("p.talk-offline", {}, "The talk continues when DemoApp is back."));
+  const previousSlide = el("button.button-quiet", { type: "button", "aria-label": "Back one slide" }, "Back");
+  const nextSlide = el("button", { type: "button" }, "Next slide");
+  const slides = el("div.button-row.guide-slides", {}, previousSlide, nextSlide);
+  const buttons = controls("div.guide-next", slides, button, again, el("p.talk-offline", {}, "The talk continues when DemoApp is back."));
   const cue = el("p.talk-instruction"), upcoming = el("p.talk-next.small.soft"), error = el("p.act-error", { role: "alert", hidden: true });
   const result = createResultLine(), steps = el("ol.steps"), limit = el("p.small");
   const progress = el("div.guide-progress", {}, steps, result.element);
@@ -29,6 +32,11 @@ export function createNextAction({ onPress }) {
     showSteps(steps, shown.steps);
     progress.hidden = shown.result === null && shown.steps.length === 0;
     setSentence(limit, limitNote(shown.limited, feed.operations, feed.stop));
+  }
+
+  /** @param {HTMLButtonElement} target @param {Press | null | undefined} press */
+  function offer(target, press) {
+    setPress(target, press && (() => onPress(press)));
   }
 
   return {
@@ -46,11 +54,17 @@ export function createNextAction({ onPress }) {
       const press = shown.button?.press, replay = shown.again;
       setSentence(label, shown.button?.label);
       button.hidden = !shown.button;
-      setFilled(button, layout.filled === "next");
-      setPress(button, press && (() => onPress(press)));
+      // The filled button does what the clicker's forward key does.
+      const hasNextSlide = Boolean(shown.slides?.next);
+      setFilled(nextSlide, layout.filled === "next" && hasNextSlide);
+      setFilled(button, layout.filled === "next" && !hasNextSlide);
+      slides.hidden = !shown.slides;
+      offer(previousSlide, shown.slides?.previous);
+      offer(nextSlide, shown.slides?.next);
+      offer(button, press);
       if (press && "command" in press && press.command === "wait") button.ariaDisabled = "true";
       again.hidden = !replay;
-      setPress(again, replay && (() => onPress({ action: replay })));
+      offer(again, replay && { action: replay });
       buttons.hidden = button.hidden && again.hidden;
       action.hidden = buttons.hidden && !shown.cue;
       setSentence(cue, shown.cue);

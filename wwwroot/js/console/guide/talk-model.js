@@ -1,7 +1,8 @@
 // @ts-check
 // The guide during a talk, and in its finale, which is the takeaways and the lessons that follow them. Pure.
 import { forwardCommand as finaleCommand, forwardLine, nextLesson } from "../../shared/lessons.js";
-import { forwardCommand as storyCommand, nextLine } from "../../shared/story.js";
+import { previousSlide } from "../../shared/slides/order.js";
+import { forwardCommand as storyCommand, forwardSlide, nextLine, shownSlide } from "../../shared/story.js";
 import { scriptOf } from "../talk/script.js";
 import { againOf, buttonOf, controlsOf } from "./controls-model.js";
 import { layoutOf } from "./guide-layout.js";
@@ -14,6 +15,7 @@ import { entriesOf, wordsOf } from "./guide-words.js";
 export function talkGuideOf(feed, story, room, browser) {
   const layout = layoutOf(feed, browser, true), controls = spokenControlsOf(feed, room, browser, layout);
   controls.button = { label: "Next act", press: { command: storyCommand(story, room.now) } };
+  if (story.story.hasSlides) controls.slides = slidePressesOf(story, room.now);
   controls.cue = nextLine(story, room.now);
   controls.progress.result = null;
   // A strip has room for one more button, and a talk needs Pause more than Start over.
@@ -21,6 +23,15 @@ export function talkGuideOf(feed, story, room, browser) {
   // The lines say what the caption says, unless something happens that is no part of the story.
   const words = { ...wordsOf(feed, room), isHidden: room.caption.act !== null };
   return { mode: "talk", layout, words, entries: { steps: [], lessons: [] }, controls };
+}
+
+/** @param {Story} story @param {number} now */
+function slidePressesOf(story, now) {
+  const next = forwardSlide(story, now);
+  return {
+    previous: shownSlide(story) === null ? null : { command: { slide: previousSlide(story.story) } },
+    next: next === null ? null : { command: { slide: next } },
+  };
 }
 
 /** @param {Feed} feed @param {Guide} guide @param {Room} room @param {Browser} browser @returns {ModeModel} */

@@ -1,19 +1,19 @@
 // @ts-check
 // Selects the rows of the speaker notes that belong to a state of the talk. Pure.
+import { RESULTS } from "../../shared/slides/model.js";
 
-/** @import { Lesson, Story } from "../../../../tests/checks/types/api.js" */
+/** @import { Experiment, Lesson, Story } from "../../../../tests/checks/types/api.js" */
 /** @import { Mechanism } from "../../shared/failover-words.js" */
 /** @typedef {{ act: string, sees: string, say: { text: string, when: string }[] }} Cue */
 /** @typedef {{ id: string, playing: string, result: string }} LessonCue */
-/** @typedef {{ id: string, say: Cue["say"], result: string }} PredictionCue */
+/** @typedef {{ id: string, say: Cue["say"] }} SlideCue */
 /** @typedef {{ question: string, answer: string }} AudienceQuestion */
-/** @typedef {{ cues: Cue[], predictions: PredictionCue[], lessons: LessonCue[], questions: AudienceQuestion[] }} Notes */
+/** @typedef {{ cues: Cue[], slides: SlideCue[], lessons: LessonCue[], questions: AudienceQuestion[] }} Notes */
 
 /** The conditions that only a later act decides. @type {Record<string, string>} */
 const WHILE = { WhileItRefuses: "While it refuses", WhileItIsSilent: "While it is silent" };
 const MECHANISMS = { WithCalico: "With Calico", WithAnotherFederation: "With another federation", OnTheRouteGroup: "On the route group" };
-/** The act in which the room sees each question's result. @type {Record<string, string>} */
-const DECIDING_ACTS = { pods: "watch", connections: "federate" };
+const FIGURE = /\{\w+\}/g;
 
 /**
  * Returns what to say in an act. Until the story has observed its outcome, that is only its first cue, or its only cue's first line.
@@ -31,36 +31,46 @@ export function cueOf(cues, act, operation) {
 /**
  * Returns those lines of a cue that fit the setup.
  * @param {Pick<Cue, "say">} cue
- * @param {{ hasPhones: boolean, clusters: number, refuses?: boolean, mechanism?: Mechanism | null }} setup
- *   `refuses` and `mechanism` are about the broken cluster.
+ * @param {{ hasPhones: boolean, clusters: number, refuses?: boolean, mechanism?: Mechanism | null, replies?: string | null }} setup
+ *   `refuses` and `mechanism` are about the broken cluster. `replies` is the condition that the experiment's requests meet.
  */
-export function linesOf(cue, { hasPhones, clusters, refuses, mechanism }) {
+export function linesOf(cue, { hasPhones, clusters, refuses, mechanism, replies }) {
   const fitting = [
     "Any", hasPhones ? "WithPhones" : "WithoutPhones", clusters === 1 ? "OneCluster" : "SeveralClusters",
-    refuses ? "WhileItRefuses" : "WhileItIsSilent", mechanism?.when,
+    refuses ? "WhileItRefuses" : "WhileItIsSilent", mechanism?.when, replies,
   ];
   return cue.say.filter(({ when }) => fitting.includes(when))
     .map(({ text }) => text.replace("{clusters}", String(clusters)).replace("{federation}", mechanism?.name ?? "a federated Service"));
 }
 
 /**
- * Returns the lines that tell this act's result, and that ask the open question. The presenter has time to ask only while the talk waits.
- * @param {PredictionCue[]} cues
- * @param {string} act The act that the room is in.
+ * Returns what to say on the story's slide. A line is left out while a figure in it is not known, such as the score after a show of hands.
+ * @param {SlideCue[]} cues
  * @param {Story} operation
+ * @param {Experiment | null | undefined} experiment
  * @param {Parameters<typeof linesOf>[1]} setup
  */
-export function predictionLinesOf(cues, act, { story }, setup) {
-  return (story.predictions ?? []).flatMap(({ id, state, observed, result, counts }) => {
-    const cue = cues.find((known) => known.id === id);
-    if (cue === undefined) return [];
-    if (state === "open") return story.begunAt === null ? linesOf(cue, setup) : [];
+export function slideLinesOf(cues, { story }, experiment, setup) {
+  const cue = cues.find(({ id }) => id === story.slide) ?? { say: [] };
+  const figures = figuresOf(story.predictions?.find(({ id }) => id === RESULTS[story.slide ?? ""]));
+  const replies = experiment?.slide === story.slide ? repliesOf(experiment) : null;
+  return linesOf(cue, { ...setup, replies })
+    .filter((line) => line.match(FIGURE)?.every((name) => name in figures) ?? true)
+    .map((line) => line.replace(FIGURE, (name) => figures[name]));
+}
 
-    const answered = Object.values(counts ?? {}).reduce((sum, count) => sum + count, 0);
-    if (!observed || answered === 0 || DECIDING_ACTS[id] !== act) return [];
-    const line = cue.result.replace("{right}", String(counts?.[observed] ?? 0)).replace("{answered}", String(answered));
-    return [line.replace("{result}", result ?? "")];
-  });
+/** @param {NonNullable<Story["story"]["predictions"]>[number] | undefined} prediction @returns {Record<string, string>} */
+function figuresOf(prediction) {
+  if (!prediction?.observed) return {};
+  const { observed, result, counts } = prediction, answered = Object.values(counts ?? {}).reduce((sum, count) => sum + count, 0);
+  const score = answered > 0 && { "{right}": String(counts?.[observed] ?? 0), "{answered}": String(answered) };
+  return { "{result}": result ?? "", ...score };
+}
+
+/** The dots also stand for test clients, but in a large room they are only a sample. @param {Experiment} experiment */
+function repliesOf({ failed, dots }) {
+  if (failed > 0 || dots.includes("failed")) return "IfSomeFail";
+  return dots.length > 0 ? "IfAllReply" : null;
 }
 
 /**

@@ -1,27 +1,29 @@
 // @ts-check
-// What the presenter says now: in an act, at the takeaways, or in a lesson after them. Pure.
+// What the presenter says now: in an act, on a slide, at the takeaways, or in a lesson after them. Pure.
 import { TITLES } from "../../shared/acts.js";
 import { mechanismOf } from "../../shared/failover-words.js";
 import { isFinale } from "../../shared/lessons.js";
-import { actPosition, currentAct } from "../../shared/story.js";
+import { slideOf } from "../../shared/slides/model.js";
+import { slidePosition } from "../../shared/slides/order.js";
+import { actPosition, currentAct, shownSlide } from "../../shared/story.js";
 import { clusterState } from "../../shared/words.js";
-import { cueOf, finaleOf, linesOf, predictionLinesOf, previewOf, upcomingCue } from "./cues.js";
+import { cueOf, finaleOf, linesOf, previewOf, slideLinesOf, upcomingCue } from "./cues.js";
 
-/** @import { Feed } from "../../../../tests/checks/types/api.js" */
-/** @typedef {{ notes: import("./cues.js").Notes, hasPhones: boolean }} Speaker */
+/** @import { Audience, Feed } from "../../../../tests/checks/types/api.js" */
+/** @typedef {{ notes: import("./cues.js").Notes, hasPhones: boolean, audience: Audience | null }} Speaker */
 /**
  * @typedef {object} Script
  * @property {string} title
  * @property {string} position completes the title
  * @property {string[]} lines
  * @property {string[]} all the lines of all acts, while the story runs
- * @property {string} upcoming what the room will see next without a press, or ""
+ * @property {string} upcoming what the room will see next without a press, the number of answers, or ""
  * @property {string} startedAt
  * @property {string | null} brokenAt
  */
 
 /** @param {Feed} feed @param {import("../guide/model.js").Room} room @param {Speaker} speaker @returns {Script | null} */
-export function scriptOf(feed, { story, ending, lesson, waits }, { notes, hasPhones }) {
+export function scriptOf(feed, { story, ending, lesson, waits }, { notes, hasPhones, audience }) {
   if (ending !== null && isFinale(feed)) {
     // After a reload, the feed may no longer list the story.
     const startedAt = story !== null && story.id === ending.story ? story.startedAt : ending.beganAt;
@@ -34,13 +36,18 @@ export function scriptOf(feed, { story, ending, lesson, waits }, { notes, hasPho
   const refuses = broken !== undefined && clusterState(broken) === "Down";
   const setup = { hasPhones, clusters: feed.clusters.length, refuses, mechanism: mechanismOf(broken) };
   const upcoming = upcomingCue(notes.cues, act, story);
-  return {
+  const script = {
     title: TITLES[act],
     position: `, ${actPosition(act, story)}`,
-    lines: [...linesOf(cueOf(notes.cues, act, story), setup), ...predictionLinesOf(notes.predictions, act, story, setup)],
+    lines: linesOf(cueOf(notes.cues, act, story), setup),
     all: notes.cues.map((cue) => `**${TITLES[cue.act]}:** ${previewOf(cue, setup).join(" ")}`),
     upcoming: upcoming ? `Next: ${upcoming.sees}` : "",
     startedAt: story.startedAt,
     brokenAt: story.story.brokenAt,
   };
+  const name = shownSlide(story);
+  if (name === null) return script;
+
+  const slide = slideOf(name, audience, hasPhones), lines = slideLinesOf(notes.slides, story, audience?.experiment, setup);
+  return { ...script, position: `, ${slidePosition(story.story)}`, lines, upcoming: slide?.kind === "question" ? slide.foot : "" };
 }

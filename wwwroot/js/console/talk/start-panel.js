@@ -25,7 +25,7 @@ export function createStartPanel() {
   /** @param {Partial<OperationRequest>} fields @returns {OperationRequest} */
   const story = (fields) => ({ kind: "story", cluster: cluster.value(), ...fields });
   const planner = createPlanner("story", { request: () => story({ pause: "next" }), onPlan, render });
-  const talk = createButton("Start the talk", () => start({ pause: "next" }));
+  const talk = createButton("Start the talk", () => start({ pause: "next", slides: true }));
   const play = createButton("Play by itself", () => start({ pause: pause.value(), repeat: mode.selected()[0] === "repeat" }));
   const rehearse = createButton("Rehearse", () => start({ rehearsal: true }));
   // The question would push the guide's own button out of view, so it waits until somebody wants to start a story.
@@ -39,7 +39,7 @@ export function createStartPanel() {
     cluster.element, el("h3", {}, "When it plays by itself"), mode.element, pause.element,
     el("details.fold", {}, el("summary", {}, "What will happen in the talk"), planner.effects));
   const notes = el("div.start", {},
-    el("p.start-hint.small.soft", {}, "The talk takes five minutes, and tells you what to say. ", stage, " on the projector. ", phones),
+    el("p.start-hint.small.soft", {}, "The talk takes 5 to 20 minutes, and tells you what to say. ", stage, " on the projector. ", phones),
     real, warnings, planner.reasons, planner.error, question);
   /** @type {Feed} */
   let feed;

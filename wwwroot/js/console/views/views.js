@@ -11,9 +11,12 @@ export function createViews(tabs) {
   /** @type {ReturnType<typeof import("./detail-views.js").createDetailViews> | null} */
   let details = null;
   let isLoading = false;
+  /** @type {string | null} */
+  let shownSlide = null;
 
   const select = createTabs(tabs, (name) => {
-    history.replaceState(null, "", name === "overview" ? location.pathname + location.search : `#${name}`);
+    // A reload finds the slide by itself, if the talk still shows it.
+    history.replaceState(null, "", name === "overview" || name === "slide" ? location.pathname + location.search : `#${name}`);
     document.body.dataset.view = name;
     for (const panel of panels) panel.hidden = panel.id !== `view-${name}`;
   });
@@ -24,12 +27,22 @@ export function createViews(tabs) {
     if (document.getElementById(`view-${name}`)) select(name);
   });
 
+  /** When an open tab goes, the overview takes its place. @param {string} name @param {boolean} hasTab */
+  function offer(name, hasTab) {
+    /** @type {HTMLElement} */ (tabs.querySelector(`[name=${name}]`)).hidden = !hasTab;
+    if (!hasTab && document.body.dataset.view === name) select("overview");
+  }
+
   return {
     select,
-    /** When the shop's open tab goes, the overview takes its place. @param {boolean} hasTab */
-    offerShop(hasTab) {
-      /** @type {HTMLElement} */ (tabs.querySelector("[name=shop]")).hidden = !hasTab;
-      if (!hasTab && document.body.dataset.view === "shop") select("overview");
+    /** @param {boolean} hasTab */
+    offerShop: (hasTab) => offer("shop", hasTab),
+    /** Each new slide opens its tab. @param {string | null} slide */
+    offerSlide(slide) {
+      if (slide === shownSlide) return;
+      shownSlide = slide;
+      offer("slide", slide !== null);
+      if (slide !== null) select("slide");
     },
     /** @param {Feed} feed @param {Since} since @param {boolean} lost */
     async show(feed, since, lost) {

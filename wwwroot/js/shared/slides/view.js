@@ -1,0 +1,122 @@
+// @ts-check
+// Draws a talk's slide, on the stage and in the console. slides.css scales it to its host.
+import { el, sentence } from "../dom.js";
+import { recordText } from "../dom/text.js";
+import { dotSizeOf, slideOf } from "./model.js";
+
+/** @import { Audience, Experiment } from "../../../../tests/checks/types/api.js" */
+/** @import { QuestionSlide, ResultSlide, Slide, Tally } from "./model.js" */
+
+/**
+ * @param {HTMLElement} host
+ * @param {{ heading: "h1" | "h2", onTurn: () => void }} options `onTurn` asks for the room's figures, which a new slide needs at once.
+ */
+export function createSlideView(host, { heading, onTurn }) {
+  /** @type {string | null} */
+  let turnedTo = null;
+
+  return {
+    /** @param {string | null} name @param {Audience | null} audience @param {boolean} withPhones */
+    show(name, audience, withPhones) {
+      if (name !== turnedTo) {
+        turnedTo = name;
+        onTurn();
+      }
+      if (name === null) {
+        host.hidden = true;
+        return;
+      }
+
+      // Until its figures arrive, a slide leaves the screen as it is, so that the diagram does not flash between two slides.
+      const slide = slideOf(name, audience, withPhones);
+      if (slide === null) return;
+      host.hidden = false;
+      Object.assign(host.dataset, { slide: name, kind: slide.kind });
+      if (recordText(host, JSON.stringify(slide))) host.replaceChildren(el("div.slide-page", {}, ...draw(slide, heading)));
+    },
+  };
+}
+
+/** @param {Slide} slide @param {string} heading */
+function draw(slide, heading) {
+  if (slide.kind === "question") return drawQuestion(slide, heading);
+  if (slide.kind === "result") return drawResult(slide, heading);
+  return drawExperiment(slide.experiment, heading);
+}
+
+/** @param {QuestionSlide} slide @param {string} heading */
+function drawQuestion({ lead, headline, answers, foot }, heading) {
+  const boxes = el("ul.slide-answers", {}, ...answers.map((answer) => el("li", {}, answer)));
+  return [drawText("p.slide-lead", lead), drawText(`${heading}.slide-headline`, headline), boxes, drawText("p.slide-foot", foot)];
+}
+
+/** @param {ResultSlide} slide @param {string} heading */
+function drawResult({ lead, headline, tallies, foot }, heading) {
+  // A show of hands leaves no counts.
+  const hasCounts = tallies.some(({ count }) => count > 0);
+  const picture = hasCounts ? drawBars("slide-tallies", tallies.map(drawTally)) : el("ul.slide-answers", {}, ...tallies.map(drawAnswer));
+  return [drawText("p.slide-lead", lead), drawText(`${heading}.slide-headline`, headline), picture, drawText("p.slide-foot", foot)];
+}
+
+/** @param {Tally} tally */
+function labelOf({ text, hasHappened }) {
+  return hasHappened ? `✓ ${text}` : text;
+}
+
+/** @param {Tally} tally */
+function drawAnswer(tally) {
+  return el("li", { "data-current": tally.hasHappened }, labelOf(tally));
+}
+
+/** @param {Tally} tally */
+function drawTally(tally) {
+  return drawBar({ label: labelOf(tally), share: tally.share, figure: tally.count.toLocaleString("en"), isCurrent: tally.hasHappened });
+}
+
+/** @param {Experiment} experiment @param {string} heading */
+function drawExperiment({ headline, explanation, code, bars, dots, legend, conclusion, note }, heading) {
+  const lines = code.map(({ text, isNew }) => el(isNew ? "mark" : "span", {}, text));
+  const keys = legend.map(({ outcome, text }) => el("li", {}, el("i", { "data-outcome": outcome }), text));
+  return [
+    drawText(`${heading}.slide-headline`, headline),
+    drawText("p.slide-lead", explanation),
+    el("pre.slide-code", {}, ...lines),
+    dots.length > 0 ? drawDots(dots) : drawWaits(bars),
+    keys.length > 0 ? el("ul.slide-legend", {}, ...keys) : null,
+    drawText("p.slide-conclusion", conclusion),
+    drawText("p.slide-note", note),
+  ];
+}
+
+/** @param {Experiment["bars"]} bars */
+function drawWaits(bars) {
+  const longest = Math.max(1, ...bars.map(({ waitedMs }) => waitedMs));
+  return drawBars("slide-waits", bars.map(({ label, outcome, waitedMs, wait, isCurrent }) =>
+    drawBar({ label, share: waitedMs / longest, figure: wait, isCurrent, outcome })));
+}
+
+/** @param {string} className @param {HTMLElement[]} bars */
+function drawBars(className, bars) {
+  const list = el(`ul.slide-bars.${className}`, {}, ...bars);
+  list.style.setProperty("--rows", String(bars.length));
+  return el("div.slide-picture", {}, list);
+}
+
+/** @param {{ label: string, share: number, figure: string, isCurrent: boolean, outcome?: string }} bar */
+function drawBar({ label, share, figure, isCurrent, outcome }) {
+  const track = el("span.slide-track", {}, el("i", { "data-outcome": outcome }), el("b", {}, figure));
+  track.style.setProperty("--share", String(share));
+  return el("li", { "data-current": isCurrent }, el("span", {}, label), " ", track);
+}
+
+/** The legend says the same in words. @param {Experiment["dots"]} dots */
+function drawDots(dots) {
+  const grid = el("div.slide-dots", { "aria-hidden": "true" }, ...dots.map((outcome) => el("i", { "data-outcome": outcome })));
+  grid.style.setProperty("--dot", dotSizeOf(dots.length));
+  return el("div.slide-picture", {}, grid);
+}
+
+/** @param {string} selector @param {string | null} text */
+function drawText(selector, text) {
+  return text ? el(selector, {}, ...sentence(text)) : null;
+}
