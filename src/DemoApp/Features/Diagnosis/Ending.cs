@@ -17,7 +17,7 @@ internal sealed record Ending(string Cluster, DateTimeOffset BeganAt, DateTimeOf
     /// <summary>The id of the story that it closes. The stage then shows its closing screen. Null outside a story.</summary>
     public string? Story { get; init; }
 
-    /// <summary>The id of its report. Null while that is the latest one.</summary>
+    /// <summary>The id of its report. Null while its run goes on, so that the latest report is its own.</summary>
     public string? Report { get; init; }
 
     /// <summary>Returns whether the screens still close with what ended at that time: an outage, a story or a lesson.</summary>

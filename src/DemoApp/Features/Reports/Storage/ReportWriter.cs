@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using DemoApp.Features.Live;
 using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Runs;
@@ -13,8 +14,8 @@ namespace DemoApp.Features.Reports.Storage;
 /// <see cref="SharedRun"/> saves it, and the others read what it has saved.
 /// </summary>
 internal sealed partial class ReportWriter(
-    RunBook runs, ReportBuilder builder, ReportStore store, ReplicaRegistry replicas, TimeProvider time, ILogger<ReportWriter> logger)
-    : LoopService(time, logger)
+    RunBook runs, ReportBuilder builder, ReportStore store, ReplicaRegistry replicas, EndedRuns ended, TimeProvider time,
+    ILogger<ReportWriter> logger) : LoopService(time, logger)
 {
     private const int MaxRecent = 3;
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
@@ -98,6 +99,7 @@ internal sealed partial class ReportWriter(
             return;
         }
         ImmutableInterlocked.Update(ref recent, all => [run, .. all.Take(MaxRecent - 1)]);
+        ended.Add(run.Report.Id, run.Share.BeganAt, run.Report.EndedAt);
         wakes.Writer.TryWrite(true);
     }
 
@@ -139,8 +141,8 @@ internal sealed partial class ReportWriter(
     private RunShare[] ListShares()
     {
         RunShare[] open = runs.Current is { Run.Hurt: true } page ? [builder.BuildShare(page, end: null)] : [];
-        var ended = recent.Select(run => run.Share).Where(share => Time.GetUtcNow() - share.EndedAt < ShareTime);
-        return [.. ended.UnionBy(open, share => share.Id)];
+        var shares = recent.Select(run => run.Share).Where(share => Time.GetUtcNow() - share.EndedAt < ShareTime);
+        return [.. shares.UnionBy(open, share => share.Id)];
     }
 
     /// <summary>Saves the run as interrupted, which is correct if the program stops before the next save.</summary>
@@ -214,8 +216,11 @@ internal sealed partial class ReportWriter(
         return null;
     }
 
-    private void Replace(EndedRun next) =>
+    private void Replace(EndedRun next)
+    {
         ImmutableInterlocked.Update(ref recent, all => all.ConvertAll(run => run.Share.BeganAt == next.Share.BeganAt ? next : run));
+        ended.Add(next.Report.Id, next.Share.BeganAt, next.Report.EndedAt);
+    }
 
     /// <summary>Every poll repeats the saving. After an error of the store, it is skipped until its backoff is over.</summary>
     private async Task SaveWithBackoffAsync(string what, Func<Task> save)

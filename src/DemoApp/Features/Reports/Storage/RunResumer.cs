@@ -18,8 +18,8 @@ namespace DemoApp.Features.Reports.Storage;
 /// </summary>
 internal sealed class RunResumer(
     ReportStore store, RunBook runs, SecondLog seconds, RequestTallies tallies, DiagnosisService diagnosis,
-    ObservationStream observations, ClusterWatchers watchers, Target target, IConfiguration configuration, TimeProvider time,
-    ILogger<RunResumer> logger) : LoopService(time, logger)
+    ObservationStream observations, ClusterWatchers watchers, EndedRuns ended, Target target, IConfiguration configuration,
+    TimeProvider time, ILogger<RunResumer> logger) : LoopService(time, logger)
 {
     private const int MaxAttempts = 30;
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(2);
@@ -36,6 +36,18 @@ internal sealed class RunResumer(
             // An outage that DemoApp has found at its start gets no run until this step.
             diagnosis.Stored = new Dictionary<string, ClusterDiagnosis>();
             runs.Step(new RunInput.Restarted(null), []);
+        }
+        if (report is not null)
+        {
+            await Boundary.RunAsync("listing the reports", () => RememberEndedRunsAsync(stoppingToken), stoppingToken);
+        }
+    }
+
+    private async Task RememberEndedRunsAsync(CancellationToken ct)
+    {
+        foreach (var run in (await store.ListCachedAsync(ct)).Where(run => run.Status == "ended"))
+        {
+            ended.Add(run.Id, run.BeganAt, run.EndedAt);
         }
     }
 

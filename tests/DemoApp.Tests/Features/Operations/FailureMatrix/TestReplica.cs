@@ -71,7 +71,7 @@ internal sealed class TestReplica : IAsyncDisposable
         if (reports is not null)
         {
             settings["Report:Directory"] = reports;
-            services.AddSingleton<ClusterViews>();
+            services.AddSingleton<ClusterViews>().AddSingleton<EndedRuns>();
             services.AddSingleton<ObservationStream>().AddHostedService(provider => provider.GetRequiredService<ObservationStream>());
             services.AddTimeline(settings, reports).AddStrategies();
         }
