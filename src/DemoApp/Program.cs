@@ -19,6 +19,7 @@ using DemoApp.Features.Reports.Storage;
 using DemoApp.Features.Shop;
 using DemoApp.Features.Stage;
 using DemoApp.Features.Strategies;
+using DemoApp.Features.TakeHome;
 using DemoApp.Features.Talk;
 using DemoApp.Features.Workshop;
 using DemoApp.Kubernetes;
@@ -106,6 +107,7 @@ internal partial class Program
         app.MapApplications();
         app.MapAudience();
         app.MapStage();
+        app.MapTakeaways();
         app.MapSignIn();
         app.MapConsole();
         app.MapOperations();

@@ -78,6 +78,8 @@ internal static partial class AccessTable
         new("GET", "/attendance", Caller.Anonymous),
         new("GET", "/proxy-check", Caller.Anonymous),
         new("GET", "/away.html", Caller.Anonymous),
+        new("GET", "/takeaways", Caller.Anonymous),
+        new("GET", "/redis-outage-takeaways.html", Caller.Anonymous),
         new("GET", "/stage/", Caller.Anonymous),
         new("GET", "/stage/qr.svg", Caller.Anonymous),
         new("GET", "/stage/invitation", Caller.Anonymous),
