@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using DemoApp.Auth;
 using DemoApp.Features.Applications;
 using DemoApp.Features.Audience;
+using DemoApp.Features.Experiments;
 using DemoApp.Features.Live;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Engine;
@@ -71,7 +72,7 @@ internal sealed class TestReplica : IAsyncDisposable
         if (reports is not null)
         {
             settings["Report:Directory"] = reports;
-            services.AddSingleton<ClusterViews>().AddSingleton<EndedRuns>();
+            services.AddSingleton<ClusterViews>().AddSingleton<EndedRuns>().AddSingleton<ExperimentRunner>();
             services.AddSingleton<ObservationStream>().AddHostedService(provider => provider.GetRequiredService<ObservationStream>());
             services.AddTimeline(settings, reports).AddStrategies();
         }
