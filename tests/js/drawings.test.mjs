@@ -62,6 +62,13 @@ test("Cards_SideBySide_HaveTheSameTitles", () => {
   assert.ok(wordings.has("Redis Enterprise cluster (rec)") && wordings.has("Redis cluster (rec)"), [...wordings].join());
 });
 
+test("Rec_InRecovery_HasPlainWordsBesideItsState", () => {
+  const { feed, now } = loadScene("desk-break"), host = createHost(1824, 690), [broken, other] = feed.clusters;
+  const clusters = [{ ...broken, rec: { ...broken.rec, state: "RecoveringFirstPod" } }, other];
+  createDiagram(host).update({ ...feed, clusters }, now, { history: emptyHistory });
+  assert.match(seen(host).join("|"), /luster starts one pod\|RecoveringFirstPod/);
+});
+
 test("Replication_SoundsAsItIsDrawn", () => {
   const states = new Set();
   for (const { host, name } of diagrams()) {

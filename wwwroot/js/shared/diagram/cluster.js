@@ -204,7 +204,7 @@ function describeQuorum(quorum, needed, connected) {
 function drawRec({ rec }, panel, sites) {
   const x = panel.x + 20, y = panel.y + panel.height - 27, width = panel.width - 40;
   const stateWidth = Math.min(width - 70, Math.max(...sites.map((site) => textWidth(site.rec ?? "", TEXT, "code"))));
-  const doing = REC_WORDS[rec ?? ""], explained = doing ? [`Redis cluster (rec) ${doing}`, `Cluster ${doing}`, `rec ${doing}`] : [];
+  const doing = REC_WORDS[rec ?? ""], explained = doing ? [`The cluster ${doing}`, `Cluster ${doing}`, `rec ${doing}`] : [];
   const names = [...explained, "Redis Enterprise cluster (rec)", "Redis cluster (rec)", "Redis cluster", "rec"];
   return shape("g", {},
     label(names, { x, y, size: TEXT, width: width - stateWidth - 16, style: "soft" }),
