@@ -111,6 +111,10 @@ internal sealed record ClusterSnapshot(
     /// <summary>Whether the federated service has a ready endpoint besides this cluster's own database.</summary>
     public bool HasFederatedPeer => Federated?.Any(endpoint => endpoint.Ready && !Endpoints.Contains(endpoint.Address)) == true;
 
+    /// <summary>Whether it also has this cluster's own database. One without a ready endpoint cannot be added, and is not missed.</summary>
+    public bool HasFederatedBoth => HasFederatedPeer
+        && (Endpoints.IsEmpty || Federated?.Any(endpoint => endpoint.Ready && Endpoints.Contains(endpoint.Address)) == true);
+
     /// <summary>Whether it is known that there is no federated service. One without endpoints exists.</summary>
     public bool LacksFederatedService => IsCurrent && IsListed && NotAllowed.IsEmpty && Federated is null && FederatedUid is null;
 

@@ -17,6 +17,9 @@ internal sealed record PredictionFacts(DateTimeOffset At, ClusterDiagnosis Clust
 
     public bool HasFederatedPeer { get; init; }
 
+    /// <summary>Whether the federated Service also has the broken database, or else that has no ready endpoint to add.</summary>
+    public bool HasFederatedBoth { get; init; }
+
     /// <summary>What the probes got from each ready endpoint of the federated Service.</summary>
     public ImmutableArray<TestdbStatus> Endpoints { get; init; } = [];
 }

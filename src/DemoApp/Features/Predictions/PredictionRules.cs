@@ -104,7 +104,7 @@ internal static class PredictionRules
         {
             return Void(connections, facts.At);
         }
-        if (!facts.HasFederatedPeer)
+        if (!facts.HasFederatedBoth)
         {
             return connections;
         }

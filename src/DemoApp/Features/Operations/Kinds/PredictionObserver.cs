@@ -34,6 +34,7 @@ internal sealed class PredictionObserver(EndpointProbes probes, LabStatus? lab =
             HasRemedy = remedies.Any(),
             WillFederate = diagnosis.Facts.IsDatabaseDown && WillFederate(name, world),
             HasFederatedPeer = cluster.HasFederatedPeer,
+            HasFederatedBoth = cluster.HasFederatedBoth,
             Endpoints = [.. endpoints],
         };
     }
