@@ -4,7 +4,7 @@ using DemoApp.Redis;
 
 namespace DemoApp.Features.Drill;
 
-/// <summary>Observes the shops with test writes, and reads the clusters and their data. It knows no incident, so any fix counts.</summary>
+/// <summary>Observes the shops with test writes, and reads the clusters and their data. It knows no remedy, so any fix counts.</summary>
 internal sealed class DrillCheck(DrillRecord drill, Canary canary, ObservedStates states, TimeProvider time) : IAsyncDisposable
 {
     /// <summary>The keys are stored with the drill, which is saved after every check.</summary>
@@ -23,10 +23,10 @@ internal sealed class DrillCheck(DrillRecord drill, Canary canary, ObservedState
         var writing = Task.WhenAll(
             world.Names.Select(name => canary.WriteAsync(name, Member(name, Writes.GetValueOrDefault(name) + 1), ct)));
         await Task.WhenAll(reading, finding, writing);
-        var (objects, foundByDatabase) = (await reading, await finding);
+        var (objects, foundByDatabase, latencies) = (await reading, await finding, await writing);
 
         List<ShopCheck> shops = [];
-        foreach (var (name, latency) in world.Names.Zip(await writing))
+        foreach (var (name, latency) in world.Names.Zip(latencies))
         {
             var count = Writes.GetValueOrDefault(name);
             var isAcknowledged = latency is not null;
@@ -38,6 +38,7 @@ internal sealed class DrillCheck(DrillRecord drill, Canary canary, ObservedState
 
             shops.Add(new(name, objects.GetValueOrDefault(name)?.HasReadyShop, latency, replicates)
             {
+                UsualLatency = IsStillDelayed(name, world) ? TimeSpan.Zero : latencies.Min().GetValueOrDefault(),
                 Databases = [.. RespondingDatabases(world)],
             });
             if (isAcknowledged)
@@ -116,6 +117,10 @@ internal sealed class DrillCheck(DrillRecord drill, Canary canary, ObservedState
 
     /// <summary>Returns the value that a shop's test write with this number stores.</summary>
     private static string Member(string shop, int number) => $"{shop}:{number}";
+
+    /// <summary>A healthy shop that happens to be as slow must not hide the drill's own delay.</summary>
+    private bool IsStillDelayed(string shop, ObservedState world) => world.Route(shop).Service == ClusterConfig.Own
+        && world.Cluster(shop).Chaos.Find(drill.Setup.Name) is { IsInjected: true, LatencyMs: > 0 };
 
     private async Task<DrillObjects?> TryReadAsync(string cluster, CancellationToken ct)
     {

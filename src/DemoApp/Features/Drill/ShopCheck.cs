@@ -10,8 +10,11 @@ internal sealed record ShopCheck(string Cluster, bool? HasPod, TimeSpan? Latency
 {
     public const string Works = "the shop works";
 
-    /// <summary>A round trip in the lab takes about a millisecond, and the slow incident adds 200.</summary>
-    private static readonly TimeSpan MaxLatency = TimeSpan.FromMilliseconds(150);
+    /// <summary>A busy machine delays all shops alike, but the slow incident adds 200 ms to only one of them.</summary>
+    private static readonly TimeSpan MaxLag = TimeSpan.FromMilliseconds(150);
+
+    /// <summary>What the machine needs for a write now, as the fastest shop in the same check shows.</summary>
+    public TimeSpan UsualLatency { get; init; }
 
     /// <summary>The clusters whose database responds. The check looked for the write only there.</summary>
     public required ImmutableArray<string> Databases { get; init; }
@@ -27,10 +30,10 @@ internal sealed record ShopCheck(string Cluster, bool? HasPod, TimeSpan? Latency
             false => "the shop has no pod",
             null => "Kubernetes does not answer",
         }),
-        new(Cluster, "write", Latency <= MaxLatency, Latency switch
+        new(Cluster, "write", Latency is not null && !IsSlow, Latency switch
         {
             null => "the shop fails",
-            _ when Latency > MaxLatency => "the shop is slow",
+            _ when IsSlow => "the shop is slow",
             _ => "the shop writes",
         }),
         new(Cluster, "replication", Replicates, Replicates switch
@@ -44,6 +47,8 @@ internal sealed record ShopCheck(string Cluster, bool? HasPod, TimeSpan? Latency
 
     /// <summary>Names the first symptom, for the timeline.</summary>
     public string Summary => Conditions.FirstOrDefault(condition => condition.Met != true)?.Text ?? Works;
+
+    private bool IsSlow => Latency - UsualLatency > MaxLag;
 }
 
 /// <summary>One of the things that a shop has to do for the drill to be solved. It names a symptom, never the cause.</summary>

@@ -105,6 +105,22 @@ public sealed class DrillTests : IDisposable
         Assert.DoesNotContain("https://kubernetes.io/", DrillText.Page(drill, banner, folder.FullName), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(1, 151, "the shop works")]
+    [InlineData(1, 152, "the shop is slow")]
+    [InlineData(400, 550, "the shop works")]
+    [InlineData(400, 551, "the shop is slow")]
+    public void Shop_IsSlow_OnlyIfItsWriteTakes150MsLongerThanTheFastest(int fastestMs, int ownMs, string summary)
+    {
+        var shop = new ShopCheck("a", true, TimeSpan.FromMilliseconds(ownMs), true)
+        {
+            UsualLatency = TimeSpan.FromMilliseconds(fastestMs),
+            Databases = ["a", "b"],
+        };
+
+        Assert.Equal(summary, shop.Summary);
+    }
+
     [Fact]
     public void Terminal_ShowsTheChecksOfAShop_OnlyWhenTheyChange()
     {
