@@ -22,7 +22,6 @@ internal static class DirectoryOwnership
         }
     }
 
-    /// <summary>Includes the backups of damaged files, and the drafts of an interrupted write.</summary>
     public static IEnumerable<string> FindOwnPkiFiles(string root)
     {
         var pki = Path.Combine(root, LabDirectory.Pki);
@@ -31,9 +30,12 @@ internal static class DirectoryOwnership
             return [];
         }
 
-        return LabAuthority.Files.SelectMany(name => (string[])[name, $"{name}.new", $"{name}.damaged-*"])
-            .SelectMany(pattern => Directory.GetFiles(pki, pattern));
+        return LabAuthority.Files.SelectMany(name => FindVersions(pki, name));
     }
+
+    /// <summary>Finds one of the lab's files, its backups from when it was damaged, and the draft of an interrupted write.</summary>
+    public static IEnumerable<string> FindVersions(string folder, string name) =>
+        ((string[])[name, $"{name}.new", $"{name}.damaged-*"]).SelectMany(pattern => Directory.GetFiles(folder, pattern));
 
     /// <summary>
     /// A directory without the list adopts the configured clusters. One with the list adopts a further cluster only if its folder is

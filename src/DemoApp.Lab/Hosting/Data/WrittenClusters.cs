@@ -1,7 +1,7 @@
 namespace DemoApp.Lab.Hosting.Data;
 
 /// <summary>
-/// The list of the folders in clusters/ that the lab has written, and may therefore delete. It lies outside those folders, so that a
+/// The list of the folders in clusters/ that the lab has written, and may therefore empty. It lies outside those folders, so that a
 /// user's copy of one is not on it.
 /// </summary>
 internal sealed class WrittenClusters(string root)
@@ -30,7 +30,7 @@ internal sealed class WrittenClusters(string root)
     {
         foreach (var folder in Read().Select(name => Path.Combine(root, LabDirectory.Clusters, name)).Where(Directory.Exists))
         {
-            Directory.Delete(folder, recursive: true);
+            ClusterFolder.DeleteOwnFiles(folder);
         }
 
         Write(remaining);

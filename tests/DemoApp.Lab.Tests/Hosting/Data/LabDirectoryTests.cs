@@ -173,11 +173,13 @@ public sealed class LabDirectoryTests : IDisposable
         [
             Write("clusters/prod/apps.yaml", "mine"), Write("clusters/demo-clustera-backup/kubernetes.jsonl", ""),
             Write("notes/today.md", "mine"), Write("pki/prod.key", "mine"), Write("pki/token.txt", "mine"),
+            Write("clusters/demo-clustera/notes.txt", "mine"), Write("clusters/demo-clustera/demo-clustera-notes/today.md", "mine"),
         ];
         string[] labs =
         [
             Write("clusters/demo-clustera/kubernetes.jsonl", ""), Write("clusters/demo-clusterc/running", ""),
-            Write("pki/ca.pem.damaged-20270105-120000", ""),
+            Write("pki/ca.pem.damaged-20270105-120000", ""), Write("clusters/demo-clustera/faults.json.damaged-20270105-120000", ""),
+            Write("clusters/demo-clustera/checkpoint.json.new", ""), Write("clusters/demo-clustera/demo-clustera-2/value-1.tmp", ""),
         ];
 
         using var reset = Open(isReset: true);
