@@ -36,6 +36,14 @@ public sealed partial class StartOverTests(SharedLab shared) : SharedLabTests(sh
     }
 
     [Fact]
+    public async Task Reset_OfAConfigMapThatWasMadeImmutable_NamesTheEdit()
+    {
+        await RunAsync(A, """k patch configmap demoapp-route --type merge -p '{"immutable":true}'""");
+
+        Assert.Equal($"Reset. Restored the ConfigMap demoapp-route in {A} (immutable).", await ResetAsync());
+    }
+
+    [Fact]
     public async Task Reset_OfAFailover_IsNotInterruptedByItsOwnWrites()
     {
         await Lab.DoAsync("""{"kind":"federate","cluster":"demo-clustera"}""");
@@ -203,7 +211,7 @@ public sealed partial class StartOverTests(SharedLab shared) : SharedLabTests(sh
         await RunAsync(A, "k delete rec $C --wait=false");
 
         await Until.SeenAsync("the advice", GuideAsync, guide => $"{guide["next"]}".Contains("is missing", StringComparison.Ordinal));
-        Assert.Equal($"Reset. Restored the rec {A} in {A} (missing).", await ResetAsync());
+        Assert.Equal($"Reset. Restored the rec {A} (missing).", await ResetAsync());
 
         async Task<JsonNode> GuideAsync() => JsonNode.Parse(await Lab.Http.GetStringAsync("/api/v1/live"))!["outage"]!["guide"]!;
     }

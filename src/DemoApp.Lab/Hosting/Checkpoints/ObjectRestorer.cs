@@ -66,9 +66,9 @@ internal sealed class ObjectRestorer(KubeApiServer server, ManifestSender api)
         }
         catch (HttpRequestException e) when (e.StatusCode == HttpStatusCode.UnprocessableEntity)
         {
-            // An immutable field differs, so the next pass creates the object again.
+            // An immutable field differs. If the creation were left to the next pass, that would report the object as missing.
             await api.WriteAsync(HttpMethod.Delete, path, null, ct);
-            throw;
+            await CreateAsync(path, wanted, ct);
         }
     }
 

@@ -7,17 +7,22 @@ internal static class LabWording
 {
     private const int MaxPhrases = 8;
 
-    /// <summary>Returns phrases such as "the rec a in a (spec.nodes)". The last one counts the objects that are too many to name.</summary>
+    /// <summary>Returns phrases such as "the rec a (spec.nodes)". The last one counts the objects that are too many to name.</summary>
     public static string[] List(IEnumerable<LabChange> changes, ObservedState world)
     {
         var phrases = changes.DistinctBy(change => (change.Cluster, change.Description))
             .GroupBy(change => (change.Description, Detail: change.Action == LabAction.Create ? "missing" : change.Detail))
-            .Select(same => Describe(same.Key.Description, same.Key.Detail, same.Select(change => change.Cluster)))
+            .Select(same => Describe(same.Key.Description, same.Key.Detail, [.. same]))
             .ToArray();
         return Shorten(phrases, "objects");
 
-        string Describe(string what, string? detail, IEnumerable<string> clusters) =>
-            $"{what} in {Wording.Clusters(clusters.Select(world.Cluster), world)}" + (detail is null ? "" : $" ({detail})");
+        string Describe(string what, string? detail, LabChange[] same)
+        {
+            // A rec has the name of its cluster.
+            var place = same is [var only] && only.Name == only.Cluster
+                ? "" : $" in {Wording.Clusters(same.Select(change => world.Cluster(change.Cluster)), world)}";
+            return what + place + (detail is null ? "" : $" ({detail})");
+        }
     }
 
     public static string[] ListBrokenKeys(IEnumerable<string> keys) =>
