@@ -13,9 +13,9 @@ internal static class BoardCsv
     [
         ("name", team => team.Name),
         ("reachable", team => team.Reachable ? "true" : "false"),
-        ("step", team => team.Progress?.StepTitle),
+        ("step", team => team.LastStepTitle),
         ("outage", team => team.Progress?.Outage?.Status),
-        ("downtimeSeconds", team => team.Progress?.Outage?.DowntimeSeconds),
+        ("downtimeSeconds", team => team.Progress?.Outage is { IsAbandoned: false } outage ? outage.DowntimeSeconds : null),
         ("withoutKubectl", team => string.Join(' ', team.Progress?.Outage?.WithoutKubectl ?? [])),
         ("drills", team => team.Progress?.Drills.Count),
         ("hints", team => team.Progress?.Drills.Sum(drill => (long)drill.Hints)),
@@ -25,6 +25,7 @@ internal static class BoardCsv
         ("skipped", team => string.Join(' ', FindSkipped(team.Progress))),
         .. TimedSteps.Select(CreateTimeColumn),
         ("report", FindReport),
+        ("feedback", team => team.Feedback),
     ];
 
     public static string Compose(BoardView board, CsvStyle style)

@@ -26,7 +26,7 @@ internal sealed class BoardRow(string name, Uri console, TeamStatus status, Date
             {
                 return "Starting over";
             }
-            return Reachable && !HasStarted ? "Not started" : Current?.StepTitle;
+            return Reachable ? LastStepTitle : null;
         }
     }
 
@@ -37,8 +37,7 @@ internal sealed class BoardRow(string name, Uri console, TeamStatus status, Date
 
     public bool MayNeedHelp => HasWork && TimeOnStep >= StuckAfter && (HasStarted || AreOthersAhead);
 
-    /// <summary>An outage that a reset has ended is no result to compare.</summary>
-    public bool ShowsOutage => Current?.Outage is { Status: not "abandoned" };
+    public bool ShowsOutage => Current?.Outage is { IsAbandoned: false };
 
     public LabProblem? Problem => Failure?.Problem;
 
@@ -47,20 +46,16 @@ internal sealed class BoardRow(string name, Uri console, TeamStatus status, Date
     {
         get
         {
-            if (status is not { Failure: { } failure, Progress: { } last })
-            {
-                return Failure?.Message;
-            }
-            var place = HasStarted ? $"at {last.StepTitle}" : "not started";
-            return $"Last seen {FormatClock(PollAge.TotalSeconds)} ago, {place}. {failure.Message}";
+            var unforgotten = IsUnforgotten ? "Forget everything failed, so this is still the old lab." : null;
+            return Join(unforgotten, DescribeLastSeen(), Failure?.Message) is { Length: > 0 } message ? message : null;
         }
     }
 
     /// <summary>The ended drills in words, such as "repaired in 2:05; damaged in 4:10, 2 hints".</summary>
     public string DrillSummary => string.Join("; ", Progress?.Drills.Select(Describe) ?? []);
 
-    /// <summary>What the team's guide says is still missing.</summary>
-    public string? Feedback => IsStartingOver ? null : Current?.Feedback?.Text;
+    /// <summary>What the team's guide says is still missing. Before the class, every row would say the same.</summary>
+    public string? Feedback => HasStarted && !IsStartingOver ? Current?.Feedback?.Text : null;
 
     /// <summary>The row's problem and results in words, the most urgent first.</summary>
     public string Note
@@ -71,9 +66,8 @@ internal sealed class BoardRow(string name, Uri console, TeamStatus status, Date
             {
                 return IsStartingOver ? "Starting over." : Message!;
             }
-            var ending = Progress?.Outage is { Status: "abandoned" } ? "Start over ended its outage." : null;
-            string?[] sentences = [Message, ending, DrillSummary];
-            return string.Join(' ', sentences.Where(sentence => !string.IsNullOrEmpty(sentence)));
+            var ending = Progress?.Outage is { IsAbandoned: true } ? "Start over ended its outage." : null;
+            return Join(Message, ending, DrillSummary);
         }
     }
 
@@ -82,11 +76,17 @@ internal sealed class BoardRow(string name, Uri console, TeamStatus status, Date
 
     public StartOver? StartOver { get; init; }
 
+    /// <inheritdoc cref="TeamResetter.FailedForgetAt"/>
+    internal DateTimeOffset? FailedForgetAt { get; init; }
+
+    /// <summary>Where the team was at the last poll that succeeded. Null if none has.</summary>
+    internal string? LastStepTitle => Progress is not null && !HasStarted ? "Not started" : Progress?.StepTitle;
+
+    /// <summary>Whether the last progress is this team's, in this class.</summary>
+    internal bool CountsForClass => HasOwnProgress && !IsUnforgotten;
+
     /// <summary>What the test clients got in the team's repaired outage. Null until its report has that.</summary>
     internal LabWaits? Waits { get; init; }
-
-    /// <summary>Whether the last progress is this team's. A wrong address in teams.json shows another team's twice.</summary>
-    internal bool HasOwnProgress => Progress?.BelongsTo(name) == true;
 
     /// <summary><see cref="BoardView"/> sets this, because it has all rows.</summary>
     internal bool AreOthersAhead { get; set; }
@@ -94,6 +94,23 @@ internal sealed class BoardRow(string name, Uri console, TeamStatus status, Date
     /// <summary>Whether the team started three minutes ago or earlier. A lab of version 0.13.0 has no times of earlier steps.</summary>
     internal bool IsUnderWay => Current is { } progress && HasStarted
         && (TimeOnStep >= StuckAfter || progress.Steps.Skip(1).Sum(step => step.Seconds) >= StuckAfter.TotalSeconds);
+
+    /// <summary>Whether the last progress is this team's. A wrong address in teams.json shows another team's twice.</summary>
+    private bool HasOwnProgress => Progress?.BelongsTo(name) == true;
+
+    /// <summary>Whether the lab is older than the failed attempt to replace it. An attempt whose reply was lost may have worked.</summary>
+    private bool IsUnforgotten => HasOwnProgress && !IsStartingOver && (now - FailedForgetAt)?.TotalSeconds < LabAgeSeconds;
+
+    /// <summary>The times on a lab's steps add up to its age. The step after the last drill is not listed.</summary>
+    private double LabAgeSeconds
+    {
+        get
+        {
+            var progress = Progress!;
+            var age = PollAge.TotalSeconds + progress.Steps.Sum(step => step.Seconds ?? 0);
+            return progress.Steps.Any(step => step.Id == progress.Step) ? age : age + (progress.At - progress.Since).TotalSeconds;
+        }
+    }
 
     private bool IsStartingOver => StartOver is { Status: StartOverStatus.Running };
 
@@ -117,6 +134,19 @@ internal sealed class BoardRow(string name, Uri console, TeamStatus status, Date
             return status.Failure ?? (status.IsPasscodeRefused ? LabException.WrongPasscode() : null);
         }
     }
+
+    private string? DescribeLastSeen()
+    {
+        if (status is not { Failure: not null, Progress: { } last })
+        {
+            return null;
+        }
+        var place = HasStarted ? $"at {last.StepTitle}" : "not started";
+        return $"Last seen {FormatClock(PollAge.TotalSeconds)} ago, {place}.";
+    }
+
+    private static string Join(params IEnumerable<string?> sentences) =>
+        string.Join(' ', sentences.Where(sentence => !string.IsNullOrEmpty(sentence)));
 
     /// <summary>A poll can end while the rows are being made, and a clock can be set back.</summary>
     private static TimeSpan NotNegative(TimeSpan time) => time < TimeSpan.Zero ? TimeSpan.Zero : time;

@@ -46,7 +46,12 @@ internal sealed class BoardService : LoopService
         Task.WhenAll(teams.SelectMany(team => team.Value.Loops.Select(loop => RunLoopAsync(team.Key, loop, stoppingToken))));
 
     private static BoardRow ToRow(string name, Connection team, DateTimeOffset now) =>
-        new(name, new(team.Lab.Root, "admin"), team.Monitor.Status, now) { StartOver = team.Resetter.Last, Waits = team.Reports.Waits };
+        new(name, new(team.Lab.Root, "admin"), team.Monitor.Status, now)
+        {
+            StartOver = team.Resetter.Last,
+            FailedForgetAt = team.Resetter.FailedForgetAt,
+            Waits = team.Reports.Waits,
+        };
 
     private sealed record Connection(
         LabClient Lab, LoopbackForward? Forward, TeamMonitor Monitor, ReportReader Reports, TeamResetter Resetter)

@@ -23,7 +23,7 @@ internal sealed class BoardView
 
     public string Headline => string.Join(' ', new[] { DescribeRepairs(), DescribeHelp(), DescribeGone() }.OfType<string>());
 
-    public ClassDebrief Debrief => ClassDebrief.From([.. Teams.Where(team => team.HasOwnProgress)]);
+    public ClassDebrief Debrief => ClassDebrief.From([.. Teams.Where(team => team.CountsForClass)]);
 
     /// <summary>The length of the one scale of all outages. One that was left running overnight is cut off, and shrinks no other.</summary>
     public double ScaleSeconds
@@ -53,7 +53,7 @@ internal sealed class BoardView
             return "No team has started.";
         }
 
-        var repaired = Teams.Count(team => team.Progress?.Outage?.Status == "repaired");
+        var repaired = Teams.Count(team => team is { CountsForClass: true, Progress.Outage.Status: "repaired" });
         var teams = Teams.Count == 1 ? "team" : "teams";
         return repaired == 1
             ? $"1 of {Teams.Count} {teams} has repaired its cluster."

@@ -40,7 +40,11 @@ internal sealed record LabStep(string Id, string Title, bool IsDone, double? Sec
 
 internal sealed record LabOutage(
     string Status, IReadOnlyList<LabBand> Bands, IReadOnlyList<string> WithoutKubectl, double? DowntimeSeconds = null,
-    string? Report = null, double? FailoverSeconds = null, double? RepairSeconds = null);
+    string? Report = null, double? FailoverSeconds = null, double? RepairSeconds = null)
+{
+    /// <summary>An outage that a reset has ended is no result to compare.</summary>
+    internal bool IsAbandoned => Status == "abandoned";
+}
 
 /// <summary>A state of the shop, in seconds from the break.</summary>
 internal sealed record LabBand(string State, double From, double To);
@@ -57,7 +61,7 @@ internal sealed record LabPrediction(string Id, IReadOnlyDictionary<string, int>
         Counts is null || (Counts.Count <= MaxAnswers && Counts.Values.All(count => count is >= 0 and <= MaxAttendees));
 }
 
-/// <param name="Text">What the team's attempt at its step still lacks.</param>
+/// <param name="Text">What the team's step still lacks.</param>
 internal sealed record LabFeedback(string Text);
 
 /// <param name="Result">The outcome in one sentence; null while it runs.</param>

@@ -15,10 +15,23 @@ internal sealed class TeamResetter(LabClient lab, TimeProvider time)
     private readonly Channel<bool> requests = Channel.CreateUnbounded<bool>();
     private readonly Lock gate = new();
     private volatile StartOver? last;
+    private DateTimeOffset? failedForgetAt;
     private int pending;
 
     /// <summary>Null until somebody has asked.</summary>
     public StartOver? Last => last;
+
+    /// <summary>When the last attempt at a new lab began, if it has failed. A later reset does not make up for it.</summary>
+    public DateTimeOffset? FailedForgetAt
+    {
+        get
+        {
+            lock (gate)
+            {
+                return failedForgetAt;
+            }
+        }
+    }
 
     /// <summary>A request that arrives during a reset runs after it.</summary>
     /// <param name="forget">Whether the lab is replaced with a new one, and not only reset.</param>
@@ -36,6 +49,7 @@ internal sealed class TeamResetter(LabClient lab, TimeProvider time)
     {
         await foreach (var forget in requests.Reader.ReadAllAsync(ct))
         {
+            var began = time.GetUtcNow();
             var outcome = new StartOver(StartOverStatus.Failed, "The board has failed. Its log says why.");
             try
             {
@@ -47,6 +61,10 @@ internal sealed class TeamResetter(LabClient lab, TimeProvider time)
                 {
                     pending--;
                     last = pending > 0 ? Running : outcome;
+                    if (forget)
+                    {
+                        failedForgetAt = outcome.Status == StartOverStatus.Failed ? began : null;
+                    }
                 }
             }
         }

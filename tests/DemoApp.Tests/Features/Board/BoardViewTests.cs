@@ -75,6 +75,7 @@ public sealed class BoardViewTests
         var progress = Fresh with { Feedback = new("The rec is gone.") };
 
         Assert.Equal("The rec is gone.", Row("a", progress).Feedback);
+        Assert.Null(Row("a", progress with { Step = "connect" }).Feedback);
         Assert.Null(Row("a", progress, failure: Silent).Feedback);
         Assert.Null(Row("a", progress, startOver: new(StartOverStatus.Running, "")).Feedback);
     }
@@ -155,13 +156,45 @@ public sealed class BoardViewTests
             [
                 "name,reachable,step,outage,downtimeSeconds,withoutKubectl,drills,hints,drillSummary,message,incidents,skipped,"
                     + "stakeSeconds,breakSeconds,watchSeconds,failOverSeconds,repairSeconds,resetSeconds,firstDrillSeconds,"
-                    + "secondDrillSeconds,report",
+                    + "secondDrillSeconds,report,feedback",
                 "'=1+1,false,Fail over,repaired,72.5,break repair,2,3,\"worked around in 2:05, 1 hint; given up after 1:01, 2 hints\","
-                    + "\"Last seen 0:40 ago, at Fail over. The lab is silent.\",6 5,stake,,20.5,,7,,,,,https://lab.example/report/r1",
-                "\"Anna, \"\"Bob\"\"\",true,Fail over,,,,0,0,,,,,,,,,,,,,",
+                    + "\"Last seen 0:40 ago, at Fail over. The lab is silent.\",6 5,stake,,20.5,,7,,,,,https://lab.example/report/r1,",
+                "\"Anna, \"\"Bob\"\"\",true,Fail over,,,,0,0,,,,,,,,,,,,,,",
                 "",
             ],
             BoardCsv.Compose(board, CsvStyle.Script).Split("\r\n"));
+    }
+
+    [Fact]
+    public void Csv_OfTeamsThatHaveNotStartedOrHaveStartedOver_SaysWhatTheirRowsSay()
+    {
+        var unstarted = Fresh with { Step = "connect", StepTitle = "Connect" };
+        var startedOver = Fresh with { Outage = new("abandoned", [], [], DowntimeSeconds: 200), Feedback = new("There is no Service.") };
+
+        var lines = BoardCsv.Compose(new([Row("a", unstarted), Row("b", startedOver)]), CsvStyle.Script).Split("\r\n");
+
+        Assert.Equal(
+            ["a,true,Not started,,,,0,0,,,,,,,,,,,,,,", "b,true,Fail over,abandoned,,,0,0,,,,,,,,,,,,,,There is no Service."], lines[1..3]);
+    }
+
+    [Theory]
+    [InlineData("failOver", 301, "Forget everything failed, so this is still the old lab.", 0)]
+    [InlineData("done", 241, "Forget everything failed, so this is still the old lab.", 0)]
+    [InlineData("failOver", 299, "", 1)]
+    public void Lab_AfterAForgetThatFailedFiveMinutesAgo_CountsOnlyIfItIsYounger(string step, int seconds, string note, int counted)
+    {
+        var progress = Fresh with
+        {
+            Team = "a",
+            Step = step,
+            Since = Fresh.At.AddSeconds(-60),
+            Steps = [new("connect", "", true, 100), new("failOver", "", false, seconds - 100)],
+            Predictions = [new("pods", Observed: "timesOut")],
+        };
+
+        var row = new BoardRow("a", new("https://lab.example/"), new(Now, progress, null), Now) { FailedForgetAt = Now.AddMinutes(-5) };
+
+        Assert.Equal((note, counted), (row.Note, new BoardView([row]).Debrief.Tallies[0].Decided));
     }
 
     private static BoardRow Row(
