@@ -59,7 +59,7 @@ for (const [situation, step, state, browser, expected] of [
   ["ThatIsBeingChanged_IsAskedAgain", "break", "open", { ...works, changedQuestion: "pods" }, [true, "“works”", ""]],
   ["AfterATeammatesBreak_IsAskedAtWatch", "watch", "open", {}, [true, null, ""]],
   ["ThatHasClosed_HidesNothing", "watch", "closed", {}, [undefined, undefined, "kubectl wait\nkubectl exec"]],
-  ["ThatAwaitsItsResult_KeepsTheGuideAtWatch", "failOver", "closed", works, [false, "“works”", "kubectl wait\nkubectl exec"]],
+  ["ThatAwaitsItsResult_KeepsTheAnswerInView", "watch", "closed", works, [false, "“works”", "kubectl wait\nkubectl exec"]],
   ["AtAStepWithoutOne_IsNotAsked", "connect", "open", {}, [undefined, undefined, "kubectl connect"]],
 ]) {
   test(`Question_${situation}`, () => {
@@ -80,24 +80,31 @@ for (const [situation, state, browser, expected] of [
   });
 }
 
+test("Question_BesideFeedback_KeepsItsRecap_UnlessTheLabNeedsAReset", () => {
+  const predictions = [...podsAre("decided"), asked("connections", "open")];
+  const teamWith = (needsReset) => guideAt({ step: "failOver", predictions, feedback: { ...feedback, needsReset } }).team;
+  assert.deepEqual([teamWith(false).question.isAsking, teamWith(false).recap.text], [true, "It was timesOut."]);
+  assert.deepEqual([teamWith(true).question, teamWith(true).recap], [null, null]);
+});
+
 test("Afterwards_IsSaidOnlyOfAStepThatIsDone", () => {
   const after = (isDone) => guideAt({ step: "connect", steps: [{ id: "break", isDone }] }, { selected: "break" }).team.after;
   assert.deepEqual([after(false), after(true)], ["", "After break."]);
 });
 
 const failedOver = {
-  step: "repair", steps: [{ id: "failOver", isDone: true }], outage: { cluster: "a", status: "running" },
+  step: "failOver", steps: [{ id: "failOver", isDone: true }], outage: { cluster: "a", status: "running" },
   predictions: [asked("connections", "decided", "some")],
 };
 for (const [situation, progress, browser, expected] of [
   ["AfterItsTick_HasTheClients", {}, {}, ["failOver", "kubectl job", "It was some.", true]],
-  ["AfterGoOn_SaysWhyAtRepair", {}, { selected: "repair" }, ["repair", "kubectl repair", "It reconnects.", false]],
+  ["ForAVisitorWhoReadsOn_SaysWhyAtRepair", {}, { selected: "repair" }, ["repair", "kubectl repair", "It reconnects.", false]],
   ["WithAnUnusualResult_DoesNotContradictIt", { predictions: [asked("connections", "decided", "all")] }, { selected: "repair" },
     ["repair", "kubectl repair", "It was all.", false]],
-  ["WithFeedbackOnTheRepair_GivesWay", { feedback }, {}, ["repair", "kubectl repair", undefined, false]],
-  ["AfterTheRepair_GivesWay", { outage: { cluster: "a", status: "repaired", report: null } }, {},
-    ["repair", "kubectl repair", "It reconnects.", false]],
-  ["ByTheRouteGroup_HasNoClients", { predictions: [] }, { service: "group" }, ["repair", "kubectl repair", undefined, false]],
+  ["WithFeedbackOnTheRepair_GivesWay", { step: "repair", feedback }, {}, ["repair", "kubectl repair", undefined, false]],
+  ["AfterGoOn_SaysWhyAtRepair", { step: "repair" }, {}, ["repair", "kubectl repair", "It reconnects.", false]],
+  ["ByTheRouteGroup_HasNoClients", { step: "repair", predictions: [] }, { service: "group" },
+    ["repair", "kubectl repair", undefined, false]],
 ]) {
   test(`FailOver_${situation}`, () => {
     const { entries, team } = guideAt({ ...failedOver, ...progress }, { service: "testdb-federated", ...browser });

@@ -18,7 +18,9 @@ internal sealed class TeamWrites(LabControl lab) : ITeamLab
 
     /// <summary>A survey compares all objects, so one is due only at the start, after a deletion, and while an object is lost.</summary>
     private DateTimeOffset? nextSurvey = DateTimeOffset.MinValue;
-    private LostObject? lost;
+    private string? lost;
+
+    public bool SeesKubectl => lab.HasFirstState;
 
     public long KubectlCalls => lab.KubectlCalls;
 
@@ -45,7 +47,7 @@ internal sealed class TeamWrites(LabControl lab) : ITeamLab
         return taken;
     }
 
-    public LostObject? FindLost(DateTimeOffset now)
+    public string? FindLost(DateTimeOffset now)
     {
         if (!lab.Ready.IsCompleted)
         {
@@ -54,9 +56,13 @@ internal sealed class TeamWrites(LabControl lab) : ITeamLab
         if (now >= nextSurvey && lab.HasFirstState)
         {
             var missing = lab.CompareWithFirstState().FirstOrDefault(change => change.Action == ObjectAction.Create);
-            lost = missing is null ? null : new(missing.Cluster, missing.Description);
+            lost = missing is null ? null : Describe(missing);
             nextSurvey = missing is null ? null : now + SurveyInterval;
         }
         return lost;
     }
+
+    /// <summary>A rec has the name of its cluster.</summary>
+    private static string Describe(ObjectChange missing) =>
+        missing.Name == missing.Cluster ? missing.Description : $"{missing.Description} in {missing.Cluster}";
 }

@@ -21,6 +21,8 @@ internal sealed class ClusterCommands(ApiCalls calls, ConfigMaps maps)
 
     public DrillCommands Drill { get; } = new(calls);
 
+    public HandoutReader Handout { get; } = new(calls);
+
     /// <summary>Names the service that the cluster's shop is to go through.</summary>
     public Task SetRouteAsync(string service, CancellationToken ct) =>
         maps.PutAsync(new(ClusterConfig.RouteMap, [new(ClusterConfig.RouteKey, service)]) { Subject = $"the route {service}" }, ct);

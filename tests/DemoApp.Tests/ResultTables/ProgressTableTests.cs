@@ -1,6 +1,8 @@
 using System.Globalization;
 using DemoApp.Features.Drill;
+using DemoApp.Features.Predictions;
 using DemoApp.Features.Workshop;
+using DemoApp.Kubernetes;
 using Xunit;
 
 namespace DemoApp.Tests.ResultTables;
@@ -11,7 +13,7 @@ public sealed class ProgressTableTests
     private static readonly string[] TeamWords =
     [
         "kubectl", "cart", "key", "drilling", "restoring", "solved", "gave-up", "interrupted", "changed", "deleted", "ran", "labels",
-        "rladmin-runs", "lost",
+        "rladmin-runs", "lost", "job", "unread", "go-on", "undecided", "unseen-kubectl", "left-incident",
     ];
 
     [Fact]
@@ -41,6 +43,32 @@ public sealed class ProgressTableTests
         return [Field.List("step", $"{view.Step}", Field.If(view.IsWaiting, "waiting")),
             new("text", view.Feedback?.Text ?? "(none)"), new("command", view.Feedback?.Command ?? "")];
     });
+
+    [Fact]
+    public void Team_InAnyStateForThreeMinutes_HasATickOrASentence()
+    {
+        string[] paths =
+        [
+            "ok", "kubectl", "kubectl cart", "kubectl cart key", "recovering", "recovering, silent",
+            "recovering, silent, silent route=group", "recovering, silent, federated", "recovering, silent, ok",
+        ];
+        string[][] choices =
+        [
+            ["ok", "silent", "silent in-recovery", "recovering", "silent fault=silent", "all.silent"],
+            ["ok", "federated", "federated-alone", "federated-remote", "federated port=11096"],
+            ["ok", "route=testdb-federated", "route=testdb-federated shop-silent", "route=group", "stored-route=tsetdb"],
+            ["ok", "labels=yes/yes", "labels=-/true", "unread"], ["ok", "job"], ["ok", "key"], ["ok", "undecided"],
+        ];
+        var random = new Random(1);
+
+        Assert.All(Enumerable.Range(0, 400), _ =>
+        {
+            var state = string.Join(' ', choices.Select(words => words[random.Next(words.Length)]));
+            var row = $"{paths[random.Next(paths.Length)]}, {state}, {state}, {state} after=180";
+            var view = Play(row).View;
+            Assert.True(view.Steps.Single(step => step.Id == view.Step).IsDone == (view.Feedback is null), row);
+        });
+    }
 
     private static (ProgressView View, List<string> Steps) Play(string row)
     {
@@ -80,20 +108,29 @@ public sealed class ProgressTableTests
             record = ProgressRules.AddDrill(record, EndDrill(word[0], int.Parse(word[1], CultureInfo.InvariantCulture), world.Now));
         }
 
+        record = record with { Predictions = words.Contains("undecided") ? [new(Question.Pods.Id, PredictionState.Closed, default)] : [] };
+        if (words.Contains("go-on"))
+        {
+            record = ProgressRules.GoOn(record, world.Now);
+        }
+
         var drill = new DrillView(words.Contains("drilling") ? DrillStatus.Running : DrillStatus.None, true, [])
         {
             Restoring = words.Contains("restoring"),
+            NeedsReset = words.Contains("left-incident"),
         };
         return ProgressRules.Next(record, new(world.Now, world.DiagnoseAll(), world.Clusters, world.Interventions, drill)
         {
             HasKubectlCalled = words.Contains("kubectl"),
             HasCartChanged = words.Contains("cart"),
-            HasKey = words.Contains("key"),
+            Pace = world.Pace,
+            SeesKubectl = !words.Contains("unseen-kubectl"),
+            HasKey = world.Answers("a") ? words.Contains("key") : null,
             Writes = [.. words.Select(word => word.Split('=')).Select(ToWrite).OfType<ClusterWrite>()],
-            Labels = FindValue(words, "labels")?.Split('/').Zip(world.Names)
-                .ToDictionary(pair => pair.Second, pair => pair.First == "-" ? null : pair.First),
+            Objects = words.Contains("unread") ? null : (FindValue(words, "labels") ?? "-/-").Split('/').Zip(world.Names).ToDictionary(
+                pair => pair.Second, pair => new HandoutObjects(pair.First == "-" ? null : pair.First, words.Contains("job"))),
             IsDatabaseRecovering = words.Contains("rladmin-runs"),
-            Lost = FindValue(words, "lost") is { } lost ? new("a", $"the {lost}") : null,
+            Lost = FindValue(words, "lost") is { } lost ? $"the {lost}" : null,
         });
     }
 

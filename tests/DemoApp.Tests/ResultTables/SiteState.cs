@@ -124,6 +124,7 @@ internal sealed record SiteState(ClusterSnapshot Cluster, TestdbHealth Health, S
         "federated-remote" => Federate("b:6379"),
         "federated-by-others" => With(With("federated", "").Cluster with { OwnsFederatedService = false, IsFederatedByOthers = true }),
         "federated-by-mesh" => With(With("federated", "").Cluster with { OwnsFederatedService = false, IsMeshed = true }),
+        "port" => With(Cluster with { FederatedPort = Number(value) }),
         "product" => With(Cluster with { Federations = [new(Enum.Parse<FederationProduct>(value), "multicluster.x-k8s.io", "v1alpha1")] }),
         "no-product" => With(Cluster with { Federations = [] }),
         "undiscovered" => With(Cluster with { Federations = null }),

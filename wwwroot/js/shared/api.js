@@ -104,6 +104,11 @@ export async function sendAnswer(question, answer) {
   return call(`/api/v1/predictions/${encodeURIComponent(question)}`, json({ answer }));
 }
 
+/** Moves a team that has tried the ten clients on to the repair. The feed brings the new step. @returns {Call<unknown>} */
+export function moveTeamOn() {
+  return call("/api/v1/progress/next", { method: "POST" });
+}
+
 /** @returns {Call<Round>} */
 export function getFindings() {
   return call("/api/v1/findings", {});

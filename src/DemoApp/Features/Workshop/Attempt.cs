@@ -9,38 +9,36 @@ internal sealed record Attempt(TeamStep Step, DateTimeOffset At)
     /// <summary>The time that a command gets to take effect, and a team to paste the next one.</summary>
     public static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(5);
 
-    /// <param name="step">The step that the facts have led to.</param>
+    /// <param name="after">The record that the facts have led to.</param>
     /// <returns>Null once the team has left the step that it attempted.</returns>
-    public static Attempt? Next(ProgressRecord before, TeamStep step, TeamFacts facts)
+    public static Attempt? Next(ProgressRecord before, ProgressRecord after, TeamFacts facts)
     {
-        var task = FindTask(before.Step);
-        if (task != FindTask(step) || facts.HasDrillIncident)
+        if (before.NextTask != after.NextTask || facts.HasDrillIncident)
         {
             return null;
         }
-
-        var isAtWork = facts.IsDatabaseRecovering || facts.Writes.Any(write => BelongsTo(task, write, before.Outage?.Cluster));
-        return isAtWork ? new(task, facts.At) : before.Attempt;
+        return IsSeen(before, facts) ? new(before.NextTask, facts.At) : before.Attempt;
     }
 
-    /// <summary>Two steps have nothing to change, so a write during them is an early attempt at the next.</summary>
-    private static TeamStep FindTask(TeamStep step) => step switch
+    /// <summary>Returns whether the facts show the team at work on its <see cref="ProgressRecord.NextTask"/>.</summary>
+    public static bool IsSeen(ProgressRecord record, TeamFacts facts)
     {
-        TeamStep.Connect => TeamStep.Stake,
-        TeamStep.Watch => TeamStep.FailOver,
-        _ => step,
-    };
+        var hasFilledCart = record.Step == TeamStep.Stake && facts.HasCartChanged;
+        return hasFilledCart || facts.IsDatabaseRecovering
+            || facts.Writes.Any(write => BelongsTo(record.NextTask, write, record.Outage?.Cluster));
+    }
 
     /// <summary>A late line of the step before does not count, and neither does a command that only looks.</summary>
     private static bool BelongsTo(TeamStep task, ClusterWrite write, string? broken) => task switch
     {
         TeamStep.Stake => write.Command.Contains("redis-cli"),
+        TeamStep.Break => write.Kind == "RedisEnterpriseCluster",
         TeamStep.FailOver => write.Kind is "Service" or "ConfigMap",
         // If the team has broken the other cluster, the step's first line asks the silent database, and hangs.
         TeamStep.Repair when write.Cluster == broken && write.Command.Contains("redis-cli") => true,
         TeamStep.Repair =>
             write is { Kind: "ConfigMap" } or { Kind: "Service", Verb: "delete" } or { Command: ["rladmin", not "status", ..] },
-        TeamStep.Reset => write.Kind == "Service",
+        TeamStep.Reset => write is { Kind: "Service" } or { Kind: "Job", Verb: "delete" },
         _ => false,
     };
 }

@@ -8,16 +8,16 @@ internal static class HandoutKey
 {
     public const string Name = "hello";
 
-    /// <returns>False too if the database does not serve.</returns>
-    public static async Task<bool> ExistsAsync(TestdbSite site, CancellationToken ct)
+    /// <returns>Null if the database does not serve.</returns>
+    public static async Task<bool?> ExistsAsync(TestdbSite site, CancellationToken ct)
     {
         try
         {
-            return !site.IsDown && await site.CallAsync((database, _) => database.KeyExistsAsync(Name), ct);
+            return site.IsDown ? null : await site.CallAsync((database, _) => database.KeyExistsAsync(Name), ct);
         }
         catch (OutageException)
         {
-            return false;
+            return null;
         }
     }
 }

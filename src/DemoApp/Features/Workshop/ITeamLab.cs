@@ -5,6 +5,9 @@ namespace DemoApp.Features.Workshop;
 /// <summary>What a team has done to its lab, as only the lab's own API servers can see it.</summary>
 internal interface ITeamLab
 {
+    /// <summary>False on API servers that are not the lab's own.</summary>
+    bool SeesKubectl { get; }
+
     long KubectlCalls { get; }
 
     void RecordWrites();
@@ -12,6 +15,6 @@ internal interface ITeamLab
     /// <summary>Returns the recorded writes since the last call.</summary>
     List<ClusterWrite> TakeWrites();
 
-    /// <summary>Returns one of the lab's own objects that the team has deleted, or null.</summary>
-    LostObject? FindLost(DateTimeOffset now);
+    /// <summary>Names one of the lab's own objects that the team has deleted, with its cluster. Returns null if there is none.</summary>
+    string? FindLost(DateTimeOffset now);
 }

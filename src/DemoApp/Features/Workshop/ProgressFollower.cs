@@ -45,44 +45,55 @@ internal sealed class ProgressFollower(
     private async Task ObserveAsync(CancellationToken ct)
     {
         var before = progress.Record;
-        var needsKey = before is { HasCart: true, Step: TeamStep.Connect or TeamStep.Stake } or { Attempt.Step: TeamStep.Stake };
-        var hasKey = needsKey && await HandoutKey.ExistsAsync(sites.Home, ct);
-        var labels = before is { Step: TeamStep.FailOver, Attempt: not null } ? await ReadLabelsAsync(ct) : null;
+        var needsKey = before is { Step: TeamStep.Stake } or { Step: TeamStep.Connect, HasCart: true };
+        var hasKey = needsKey ? await HandoutKey.ExistsAsync(sites.Home, ct) : null;
         var counts = (lab.KubectlCalls, writes.CartChanges);
         // The drill is read last, so that it is known by the time that its incident is.
         var world = states.Current;
+        var diagnoses = world.DiagnoseAll();
+        var objects = NeedsObjects(before, diagnoses) ? await ReadObjectsAsync(ct) : null;
         var operations =
             from operation in world.AllOperations
             where operation.Status != OperationStatus.Failed
             select new Intervention(operation.Kind.Intent, operation.Clusters, operation.StartedAt, operation.FinishedAt);
-        var facts = new TeamFacts(world.Now, world.DiagnoseAll(), world.Clusters, [.. operations], drills.Current)
+        var facts = new TeamFacts(world.Now, diagnoses, world.Clusters, [.. operations], drills.Current)
         {
+            Pace = world.Pace,
+            SeesKubectl = lab.SeesKubectl,
             HasKubectlCalled = counts.KubectlCalls != counted.KubectlCalls,
             HasCartChanged = counts.CartChanges != counted.CartChanges,
             HasKey = hasKey,
-            Labels = labels,
+            Objects = objects,
             // They are taken after the state was read, so that the write that ends a step is never an attempt at the next.
             Writes = lab.TakeWrites(),
             Lost = lab.FindLost(world.Now),
             IsDatabaseRecovering = status.IsDatabaseRecovering(),
         };
-        progress.Update(record => ProgressRules.Next(record, facts));
+        // The questions come first, because Watch lasts until the first one has its result.
         questions.Follow(world);
+        progress.Update(record => ProgressRules.Next(record, facts));
         counted = counts;
     }
 
-    /// <summary>No watch covers the Service testdb.</summary>
-    /// <returns>Null if an API server did not answer.</returns>
-    private async Task<Dictionary<string, string?>?> ReadLabelsAsync(CancellationToken ct)
+    /// <summary>The failover needs them, and so does the clean-up, which can begin as soon as the database serves.</summary>
+    private static bool NeedsObjects(ProgressRecord record, IEnumerable<ClusterDiagnosis> clusters)
     {
-        Dictionary<string, string?> labels = [];
+        var serves = clusters.Any(cluster => cluster.Facts.Name == record.Outage?.Cluster && cluster.Facts.IsDatabaseServing);
+        var mayCleanUp = serves && record.Step is >= TeamStep.Watch and <= TeamStep.Reset;
+        return mayCleanUp || record is { Step: TeamStep.FailOver, IsAtFollowUp: false };
+    }
+
+    /// <returns>Null if an API server did not answer.</returns>
+    private async Task<Dictionary<string, HandoutObjects>?> ReadObjectsAsync(CancellationToken ct)
+    {
+        Dictionary<string, HandoutObjects> objects = [];
         try
         {
             foreach (var cluster in states.Current.Names)
             {
-                labels[cluster] = await states.Commands(cluster).Federation.ReadLabelAsync(FeedbackRules.Label, ct);
+                objects[cluster] = await states.Commands(cluster).Handout.ReadAsync(ct);
             }
-            return labels;
+            return objects;
         }
         catch (ApiAnswerException)
         {

@@ -37,12 +37,28 @@ internal sealed record ProgressRecord(TeamStep Step, DateTimeOffset Since)
     [JsonIgnore]
     public int? ShopStatus { get; init; }
 
-    /// <summary>The team's last try at its step. A restart forgets it, so feedback then waits for the next one.</summary>
+    /// <summary>The team's last try at its step. A restart forgets it, so feedback then waits as if there were none.</summary>
     [JsonIgnore]
     public Attempt? Attempt { get; init; }
 
     [JsonIgnore]
     public TeamFeedback? Feedback { get; init; }
+
+    [JsonIgnore]
+    public bool IsResetting { get; init; }
+
+    /// <summary>Whether the team has failed over, and stays at that step to try the ten clients.</summary>
+    [JsonIgnore]
+    public bool IsAtFollowUp => Step == TeamStep.FailOver && HasFailedOver;
+
+    /// <summary>The step that a write now belongs to. Where the team's own step has nothing to change, that is the next one.</summary>
+    [JsonIgnore]
+    public TeamStep NextTask => Step switch
+    {
+        TeamStep.Connect => TeamStep.Stake,
+        TeamStep.Watch or TeamStep.FailOver => HasFailedOver ? TeamStep.Repair : TeamStep.FailOver,
+        _ => Step,
+    };
 
     /// <summary>The number of drills that have used up a step.</summary>
     [JsonIgnore]
@@ -51,6 +67,8 @@ internal sealed record ProgressRecord(TeamStep Step, DateTimeOffset Since)
     /// <summary>The outage that counts. Starting over in a second one leaves the first as the result.</summary>
     [JsonIgnore]
     public OutageRecord? Result => Outage is { Status: TeamOutageStatus.Abandoned } ? EarlierOutage ?? Outage : Outage;
+
+    private bool HasFailedOver => Outage?.Done.Contains(TeamStep.FailOver) == true;
 
     /// <summary>Returns <see cref="StepSeconds"/> with the time on the current step.</summary>
     public ImmutableDictionary<TeamStep, double> CountStepSeconds(DateTimeOffset now) =>

@@ -5,8 +5,8 @@ using DemoApp.Redis;
 namespace DemoApp.Features.Workshop;
 
 /// <summary>
-/// Decides where a team is. A step is done when the lab shows its effect, whoever has caused it. The rules have no clock and no I/O, and
-/// return an equal record if nothing has changed.
+/// Decides where a team is. A step is done when its <see cref="StepConditions"/> hold, whoever has caused that. The rules have no clock and
+/// no I/O, and return an equal record if nothing has changed.
 /// </summary>
 internal static class ProgressRules
 {
@@ -14,22 +14,29 @@ internal static class ProgressRules
 
     public static ProgressRecord Next(ProgressRecord before, TeamFacts facts)
     {
-        var hasCart = before.HasCart || facts.HasCartChanged;
         var record = before with
         {
             HasConnected = before.HasConnected || facts.HasKubectlCalled,
-            HasCart = hasCart,
-            HasStake = before.HasStake || (hasCart && facts.HasKey),
+            HasCart = before.HasCart || facts.HasCartChanged,
             IsDrilling = facts.IsDrilling,
+            IsResetting = facts.IsResetting,
             ShopStatus = FindShopStatus(facts),
         };
+        record = record with { HasStake = record.HasStake || StepConditions.Hold(TeamStep.Stake, record, facts) };
         record = FindPosition(record, facts);
-        record = record with { Attempt = Attempt.Next(before, record.Step, facts) };
+        record = record with { Attempt = Attempt.Next(before, record, facts) };
+        if ((record.Step, record.NextTask, record.IsDrilling) != (before.Step, before.NextTask, before.IsDrilling))
+        {
+            record = record with { Since = facts.At };
+        }
+
         record = record with { Feedback = FeedbackRules.Find(record, facts) };
-        var hasMoved = record.Step != before.Step || record.IsDrilling != before.IsDrilling;
-        var since = hasMoved ? facts.At : record.Since;
-        return since == before.Since ? record : record with { Since = since, StepSeconds = before.CountStepSeconds(facts.At) };
+        return record.Since == before.Since ? record : record with { StepSeconds = before.CountStepSeconds(facts.At) };
     }
+
+    /// <summary>Moves a team that has tried the ten clients on to the repair. At any other point it changes nothing.</summary>
+    public static ProgressRecord GoOn(ProgressRecord record, DateTimeOffset now) =>
+        record.IsAtFollowUp ? record with { Step = TeamStep.Repair, Since = now, StepSeconds = record.CountStepSeconds(now) } : record;
 
     /// <summary>Adds a drill once it is over. Its debrief may still change after that, as when the damage has been counted.</summary>
     public static ProgressRecord AddDrill(ProgressRecord record, DrillRecord drill)
@@ -59,10 +66,10 @@ internal static class ProgressRules
             return record;
         }
 
-        var broken = facts.Clusters.FirstOrDefault(cluster => cluster is { IsUnrepaired: true, OpenIncident: not null });
-        if (broken is not null && record.Outage is not { Status: TeamOutageStatus.Running } && !facts.IsResetting)
+        var mayBegin = record.Outage is not { Status: TeamOutageStatus.Running } && !facts.IsResetting;
+        if (mayBegin && StepConditions.Hold(TeamStep.Break, record, facts))
         {
-            record = BeginOutage(record, broken, facts);
+            record = BeginOutage(record, facts.Broken!, facts);
         }
 
         var subject = facts.Clusters.FirstOrDefault(cluster => cluster.Facts.Name == record.Outage?.Cluster);
@@ -93,9 +100,9 @@ internal static class ProgressRules
         var outage = record.Outage!;
         foreach (var operation in facts.Operations.Where(operation => operation.StartedAt >= record.Since))
         {
-            outage = (operation.Intent, record.Step) switch
+            outage = (operation.Intent, record.NextTask) switch
             {
-                (Intent.Reroute, TeamStep.Watch or TeamStep.FailOver) => outage.WithOperation(TeamStep.FailOver),
+                (Intent.Reroute, TeamStep.FailOver) => outage.WithOperation(TeamStep.FailOver),
                 (Intent.Repair, _) or (Intent.Reroute, TeamStep.Repair) => outage.WithOperation(TeamStep.Repair),
                 (Intent.Reset or Intent.Reroute, TeamStep.Reset) => outage.WithOperation(TeamStep.Reset),
                 _ => outage,
@@ -107,29 +114,30 @@ internal static class ProgressRules
     private static ProgressRecord FollowOutage(ProgressRecord record, ClusterDiagnosis cluster, TeamFacts facts)
     {
         var outage = record.Outage!;
-        var hasFailedOver = IsServedByPeer(cluster.Facts, facts);
-        if (hasFailedOver && !outage.Done.Contains(TeamStep.FailOver))
+        if (outage.FailedOverAt is null && facts.IsServedByPeer(cluster.Facts))
         {
-            outage = outage.WithDone(TeamStep.FailOver) with { FailedOverAt = facts.At };
+            outage = outage with { FailedOverAt = facts.At };
         }
-        if (cluster.InRecovery)
+        if (StepConditions.Hold(TeamStep.FailOver, record, facts))
+        {
+            outage = outage.WithDone(TeamStep.FailOver);
+        }
+        if (!StepConditions.Hold(TeamStep.Watch, record, facts))
         {
             return record with { Step = TeamStep.Watch, Outage = outage };
         }
 
-        // The repair's commands may send the shop back before its database serves.
-        var isAtRepair = hasFailedOver || record.Step == TeamStep.Repair;
-        return record with { Step = isAtRepair ? TeamStep.Repair : TeamStep.FailOver, Outage = outage.WithDone(TeamStep.Watch) };
+        var hasLeftFailover = outage.Done.Contains(TeamStep.FailOver) && !MayTryClients(record, cluster.Facts, facts);
+        var step = hasLeftFailover || record.Step == TeamStep.Repair ? TeamStep.Repair : TeamStep.FailOver;
+        return record with { Step = step, Outage = outage.WithDone(TeamStep.Watch) };
     }
 
-    /// <summary>A repair also brings a rerouted shop back, and the shop's probe may see that before the database's does.</summary>
-    private static bool IsServedByPeer(ClusterFacts cluster, TeamFacts facts)
+    /// <summary>The clients need the federated Service, and a database that is still silent.</summary>
+    private static bool MayTryClients(ProgressRecord record, ClusterFacts cluster, TeamFacts facts)
     {
-        if (cluster is not { IsRerouted: true, Shop: TestdbStatus.Serving } || facts.FindServingPeer(cluster.Name) is null)
-        {
-            return false;
-        }
-        return cluster.Route == TestdbRoute.Group || facts.Snapshot(cluster.Name).HasFederatedPeer;
+        var hasBegunRepair = (record.NextTask == TeamStep.Repair && Attempt.IsSeen(record, facts))
+            || facts.Operations.Any(operation => operation is { Intent: Intent.Repair, FinishedAt: null });
+        return cluster is { Route: TestdbRoute.Federated, IsFederated: true } && !hasBegunRepair;
     }
 
     private static ProgressRecord FollowCleanup(ProgressRecord record, ClusterDiagnosis cluster, TeamFacts facts)
@@ -146,13 +154,13 @@ internal static class ProgressRules
             record = record with { Outage = outage };
             return record with { Step = FindStepOutsideOutage(record) };
         }
-        if (facts.Clusters.Any(any => any.Facts.IsRerouted))
+        if (!StepConditions.Hold(TeamStep.Repair, record, facts))
         {
             return record with { Step = TeamStep.Repair, Outage = outage };
         }
 
         outage = outage.WithDone(TeamStep.Repair);
-        if (facts.Clusters.Any(any => any.Facts.IsFederated))
+        if (!StepConditions.Hold(TeamStep.Reset, record, facts))
         {
             return record with { Step = TeamStep.Reset, Outage = outage };
         }

@@ -10,14 +10,14 @@ namespace DemoApp.Features.Workshop;
 /// <param name="At">The server's time.</param>
 /// <param name="Step">Where the team is.</param>
 /// <param name="StepTitle">The step's name for people.</param>
-/// <param name="Since">When the team reached the step, or when a drill last began or ended.</param>
-/// <param name="IsWaiting">Whether there is nothing to do, because the pods are starting, or all steps are behind the team.</param>
+/// <param name="Since">When the team reached the step, or when it last failed over, or began or ended a drill.</param>
+/// <param name="IsWaiting">Whether there is nothing to do, because the pods are starting, a reset runs, or all steps are done.</param>
 /// <param name="IsDrilling">Whether a drill is running.</param>
 /// <param name="Steps">All steps in their order.</param>
 /// <param name="ShopStatus">200, 500 or 504. It is that of a shop that fails, if one does. Null if it is not known.</param>
 /// <param name="Outage">The handout's outage. Null before the break. No drill replaces it.</param>
 /// <param name="Drills">The drills that have ended, the oldest first.</param>
-/// <param name="Feedback">What is still missing after the team has attempted its step. Null if nothing is, or it only needs time.</param>
+/// <param name="Feedback">What the step still lacks, after an attempt or a minute. Null if nothing, or if it only needs time.</param>
 internal sealed record ProgressView(
     string Team, DateTimeOffset At, TeamStep Step, string StepTitle, DateTimeOffset Since, bool IsWaiting, bool IsDrilling,
     ImmutableArray<TeamStepView> Steps, int? ShopStatus, TeamOutageView? Outage, ImmutableArray<TeamDrillView> Drills,
@@ -31,7 +31,7 @@ internal sealed record ProgressView(
         var seconds = record.CountStepSeconds(now);
         var steps = Enum.GetValues<TeamStep>().Where(step => step != TeamStep.Done)
             .Select(step => new TeamStepView(step, step.Title(), IsDone(step, record), FindSeconds(step)));
-        var isWaiting = record is { Step: TeamStep.Watch or TeamStep.Done, IsDrilling: false, Feedback: null };
+        var isWaiting = record is { IsResetting: true } or { Step: TeamStep.Watch or TeamStep.Done, IsDrilling: false, Feedback: null };
         var outage = record.Result is { } result ? TeamOutageView.From(result) : null;
         return new(
             team, now, record.Step, record.Step.Title(), record.Since, isWaiting, record.IsDrilling, [.. steps], record.ShopStatus, outage,
@@ -42,7 +42,7 @@ internal sealed record ProgressView(
 
     private static bool IsDone(TeamStep step, ProgressRecord record) => step switch
     {
-        _ when step == record.Step => false,
+        _ when step == record.Step => record.IsAtFollowUp,
         TeamStep.Connect => record.HasConnected,
         TeamStep.Stake => record.HasStake,
         TeamStep.FirstDrill => record.PlayedDrills >= 1,
@@ -53,13 +53,17 @@ internal sealed record ProgressView(
 
 /// <param name="Id">Which step it is.</param>
 /// <param name="Title">Its name for people.</param>
-/// <param name="IsDone">Whether the lab has shown its effect. A step that was skipped is not done.</param>
+/// <param name="IsDone">Whether its conditions have held. A skipped step is not done. A team stays at Fail over once it is done.</param>
 /// <param name="Seconds">All the time that the team has been on it. Null if it has not been there.</param>
 internal sealed record TeamStepView(TeamStep Id, string Title, bool IsDone, double? Seconds);
 
 /// <param name="Text">What is missing, and where, for people.</param>
-/// <param name="Command">The handout's lines that would mend it, for a shell. Null if only a reset can.</param>
-internal sealed record TeamFeedback(string Text, string? Command);
+/// <param name="Command">The handout's lines that would mend it, for a shell. Null if there are none.</param>
+internal sealed record TeamFeedback(string Text, string? Command)
+{
+    /// <summary>Whether the lab has lost one of its own objects, which only a reset brings back.</summary>
+    public bool NeedsReset { get; init; }
+}
 
 /// <param name="Cluster">The cluster that was broken.</param>
 /// <param name="BeganAt">When its first sign was seen.</param>

@@ -1,6 +1,7 @@
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Drill;
 using DemoApp.Kubernetes;
+using DemoApp.Redis;
 
 namespace DemoApp.Features.Workshop;
 
@@ -10,26 +11,32 @@ internal sealed record TeamFacts(
     DateTimeOffset At, IReadOnlyList<ClusterDiagnosis> Clusters, IReadOnlyList<ClusterSnapshot> Snapshots,
     IReadOnlyList<Intervention> Operations, DrillView Drill)
 {
+    /// <summary>The factor by which the lab's pods and operators are slower than by default.</summary>
+    public double Pace { get; init; } = 1;
+
+    /// <inheritdoc cref="ITeamLab.SeesKubectl"/>
+    public bool SeesKubectl { get; init; } = true;
+
     /// <summary>Whether a kubectl has called an API server since the last observation.</summary>
     public bool HasKubectlCalled { get; init; }
 
     /// <summary>Whether the shop has changed a cart since the last observation.</summary>
     public bool HasCartChanged { get; init; }
 
-    /// <summary>Whether the handout's key was looked for, and found.</summary>
-    public bool HasKey { get; init; }
+    /// <summary>Whether the handout's key exists. Null if it was not looked for, or the database did not reply.</summary>
+    public bool? HasKey { get; init; }
 
     /// <summary>What clients other than DemoApp have written since the last observation.</summary>
     public IReadOnlyList<ClusterWrite> Writes { get; init; } = [];
 
-    /// <summary>The value of the label federation on each cluster's Service testdb, or null. They are read only for a failover.</summary>
-    public IReadOnlyDictionary<string, string?>? Labels { get; init; }
+    /// <summary>By cluster. Null if the team's step does not need them, or an API server did not answer.</summary>
+    public IReadOnlyDictionary<string, HandoutObjects>? Objects { get; init; }
 
     /// <summary>Whether rladmin is recovering a database now.</summary>
     public bool IsDatabaseRecovering { get; init; }
 
-    /// <summary>One of the lab's own objects that was deleted, and that no controller has brought back.</summary>
-    public LostObject? Lost { get; init; }
+    /// <summary>Names one of the lab's own objects that was deleted, and that no controller has brought back.</summary>
+    public string? Lost { get; init; }
 
     public bool IsDrilling => Drill.Status is DrillStatus.Preparing or DrillStatus.Running;
 
@@ -40,12 +47,24 @@ internal sealed record TeamFacts(
 
     public bool AreClustersKnown => Clusters.All(cluster => cluster.Facts is { IsCurrent: true, IsListed: true, IsStarting: false });
 
+    /// <summary>A cluster whose outage is not repaired yet, or null.</summary>
+    public ClusterDiagnosis? Broken => Clusters.FirstOrDefault(cluster => cluster is { IsUnrepaired: true, OpenIncident: not null });
+
+    public ClusterDiagnosis Cluster(string name) => Clusters.First(cluster => cluster.Facts.Name == name);
+
     public ClusterSnapshot Snapshot(string cluster) => Snapshots.First(snapshot => snapshot.Name == cluster);
 
     /// <summary>Returns the name of another cluster whose database serves, or null.</summary>
     public string? FindServingPeer(string cluster) =>
         Clusters.Select(other => other.Facts).FirstOrDefault(other => other.Name != cluster && other.IsDatabaseServing)?.Name;
-}
 
-/// <param name="Description">Names it in a sentence, such as "the ConfigMap demoapp-route".</param>
-internal sealed record LostObject(string Cluster, string Description);
+    /// <summary>A repair also brings a rerouted shop back, and the shop's probe may see that before the database's does.</summary>
+    public bool IsServedByPeer(ClusterFacts cluster)
+    {
+        if (cluster is not { IsRerouted: true, Shop: TestdbStatus.Serving } || FindServingPeer(cluster.Name) is null)
+        {
+            return false;
+        }
+        return cluster.Route == TestdbRoute.Group || Snapshot(cluster.Name).HasFederatedPeer;
+    }
+}

@@ -19,7 +19,7 @@ internal enum TeamStep
     /// <summary>The operator brings the pods back.</summary>
     [JsonStringEnumMemberName("watch")] Watch,
 
-    /// <summary>The team sends the shop to the other cluster's database.</summary>
+    /// <summary>The team sends the shop to the other cluster's database, and then tries ten plain clients.</summary>
     [JsonStringEnumMemberName("failOver")] FailOver,
 
     /// <summary>The team recovers the database, and sends the shop back.</summary>

@@ -1,3 +1,4 @@
+using DemoApp.Auth;
 using DemoApp.Features.Drill;
 using DemoApp.Features.Predictions;
 using DemoApp.Platform.Files;
@@ -28,6 +29,8 @@ internal static class WorkshopEndpoints
     {
         var api = app.MapGroup("/api/v1/progress").WithTags("Workshop").ProducesProblem(404);
         api.MapGet("/", Read).WithSummary("Returns where the lab's team is in the handout, with its outage and its drills.");
+        api.MapPost("/next", GoOn).RequireAuthorization(Presenter.Policy).ProducesProblem(401).ProducesProblem(403)
+            .WithSummary("Moves a team that has failed over on to the repair. At any other point it changes nothing.");
         api.MapGet("/drills", ListDrills).WithSummary("Returns the lab's drills that have ended, the oldest first. It needs no team.");
         api.MapGet("/drills/{id}", FindDebrief).WithSummary("Returns the debrief of one of those drills.");
     }
@@ -36,6 +39,12 @@ internal static class WorkshopEndpoints
     {
         http.Response.Headers.CacheControl = "no-store";
         return store.Current is { } progress ? TypedResults.Ok(progress) : NoTeam();
+    }
+
+    private static Results<Ok<ProgressView>, ProblemHttpResult> GoOn(ProgressStore store, TimeProvider time, HttpContext http)
+    {
+        store.Update(record => ProgressRules.GoOn(record, time.GetUtcNow()));
+        return Read(store, http);
     }
 
     private static TeamDrillView[] ListDrills(ProgressStore store) => [.. store.Record.Drills.Select(TeamDrillView.From)];

@@ -12,33 +12,45 @@ public sealed partial class FeedbackPropertyTests
 {
     private const string Team = "--Workshop:Team=team-1";
 
-    /// <summary>The failover has the most effects that can be missing.</summary>
+    /// <summary>The failover has the most conditions.</summary>
     private const int MaxFixes = 4;
 
     /// <summary>Feedback would begin after five seconds.</summary>
     private static readonly TimeSpan Silence = TimeSpan.FromSeconds(7);
 
-    private static readonly Dictionary<string, string> Blocks = Block()
-        .Matches(File.ReadAllText(Path.Combine(Repository.Root, "docs", "terminal.md")).ReplaceLineEndings("\n"))
-        .ToDictionary(block => block.Groups["title"].Value, block => block.Groups["lines"].Value);
+    private static readonly string Handout =
+        File.ReadAllText(Path.Combine(Repository.Root, "docs", "terminal.md")).ReplaceLineEndings("\n");
 
+    private static readonly Dictionary<string, string> Blocks =
+        Block().Matches(Handout).ToDictionary(block => block.Groups["title"].Value, block => block.Groups["lines"].Value);
+
+    /// <summary>With an odd seed, the team also forgets what it has to do in the browser.</summary>
     [Fact]
-    public async Task Step_WithOneLineDroppedMovedOrMisspelt_IsDone_OrTheFeedbacksCommandsLeadToThat()
+    public async Task Step_WithOneLineDroppedMovedOrMisspelt_IsTickedOrGetsASentence_WhichLeadsToTheTick()
     {
-        await using var program = await DemoProgram.StartAsync("0.05", Team);
-        var first = Seeds.Count(1, 1, "FIRST_SEED");
-        await FillCartAsync(program);
-        await PasteAsync(program, Blocks["Connect"]);
-        await PlayAsync(program, "Put something at stake", new(first));
-
-        foreach (var seed in Enumerable.Range(first, Seeds.Count(2, 20, "MISTAKE_SEEDS")))
+        foreach (var seed in Enumerable.Range(Seeds.Count(1, 1, "FIRST_SEED"), Seeds.Count(2, 20, "MISTAKE_SEEDS")))
         {
             Log($"Seed {seed}");
-            var random = new Random(seed);
-            await PasteAsync(program, Blocks["Break"]);
+            await using var program = await DemoProgram.StartAsync("0.05", Team);
+            var (random, usesBrowser) = (new Random(seed), seed % 2 == 0);
+            await PasteAsync(program, Blocks["Connect"]);
+            await AwaitStepAsync(program, "Put something at stake");
+            if (usesBrowser)
+            {
+                await FillCartAsync(program);
+            }
+            await PlayAsync(program, "Put something at stake", random);
+            await PlayAsync(program, "Break", random);
+            await AwaitStepAsync(program, "Fail over");
             await PlayAsync(program, "Fail over", random);
+            (await PasteAsync(program, ClientsBlock().Match(Handout).Value)).Succeeded();
+            if (usesBrowser)
+            {
+                Assert.Equal("Repair", $"{(await GoOnAsync(program))["stepTitle"]}");
+            }
             await PlayAsync(program, "Repair", random);
             await PlayAsync(program, "Clean up", random);
+            Assert.Equal("", await ListLeftoversAsync(program));
         }
     }
 
@@ -49,43 +61,75 @@ public sealed partial class FeedbackPropertyTests
         await PasteAsync(program, Blocks["Break"]);
         await AwaitStepAsync(program, "Fail over");
 
-        foreach (var (block, next) in new[] { ("Watch", "Fail over"), ("Fail over", "Repair"), ("Repair", "Clean up") })
+        foreach (var (block, next) in new[] { ("Watch", "Fail over"), ("Fail over", "Fail over"), ("Repair", "Clean up") })
         {
             await PasteAsync(program, Blocks[block]);
+            await AwaitAsync(program, $"the tick of {block}", seen => IsDone(seen, block));
             var reached = (DateTimeOffset)(await AwaitStepAsync(program, next))["at"]!;
             var later = await AwaitAsync(
                 program, "time to pass", seen => HasFeedback(seen) || (DateTimeOffset)seen["at"]! > reached + Silence);
-            Assert.Null(later["feedback"]);
+
+            // A busy machine may keep the team on a step for the minute after which it gets feedback anyway.
+            var timeOnStep = (DateTimeOffset)later["at"]! - (DateTimeOffset)later["since"]!;
+            Assert.True(!HasFeedback(later) || timeOnStep >= TimeSpan.FromMinutes(1), $"{later["feedback"]}");
         }
 
         await PasteAsync(program, "kubectl delete rec demo-clustera --wait=false");
-        var feedback = (await AwaitAsync(program, "feedback", HasFeedback))["feedback"]!;
-        Assert.Equal("The lab has lost the rec demo-clustera in demo-clustera. Press Start over to get it back.", $"{feedback["text"]}");
+        var feedback = (await AwaitAsync(program, "feedback", NeedsReset))["feedback"]!;
+        Assert.Equal("The lab has lost the rec demo-clustera. Press Start over to get it back.", $"{feedback["text"]}");
         Assert.Null(feedback["command"]);
         await program.DoAsync(Requests.Reset);
         await AwaitAsync(program, "the feedback's end", seen => !HasFeedback(seen));
+
+        static bool NeedsReset(JsonNode seen) => (bool?)seen["feedback"]?["needsReset"] == true;
     }
 
     private static async Task PlayAsync(DemoProgram program, string step, Random random)
     {
-        await AwaitStepAsync(program, step);
         var lines = HandoutMistakes.Make(Blocks[step], random);
         Log($"{step}: {DescribeMistake(Blocks[step], lines)}");
         await PasteAsync(program, lines);
 
-        var progress = await AwaitAsync(program, $"feedback or the end of {step}", seen => HasFeedback(seen) || HasLeft(seen));
-        for (var fixes = 0; !HasLeft(progress); fixes++)
+        var progress = await AwaitAnswerAsync();
+        for (var fixes = 0; !IsDone(progress, step); fixes++)
         {
             var feedback = progress["feedback"]!;
             Log($"    {feedback["text"]}");
-            Assert.True(fixes < MaxFixes, $"The feedback's commands do not finish {step}.");
-            (await PasteAsync(program, (string)feedback["command"]!)).Succeeded();
-            await AwaitAsync(program, "the effect of the feedback's command", seen => !JsonNode.DeepEquals(seen["feedback"], feedback));
-            progress = await AwaitAsync(program, $"feedback or the end of {step}", seen => HasFeedback(seen) || HasLeft(seen));
+            Assert.Equal(step, $"{progress["stepTitle"]}");
+            Assert.True(fixes < MaxFixes, $"The feedback does not finish {step}.");
+            await FollowAsync(program, feedback);
+            await AwaitAsync(program, "the effect of the fix", seen => !JsonNode.DeepEquals(seen["feedback"], feedback));
+            progress = await AwaitAnswerAsync();
         }
-        Assert.True((bool)progress["steps"]!.AsArray().Single(entry => $"{entry!["title"]}" == step)!["isDone"]!);
 
-        bool HasLeft(JsonNode seen) => $"{seen["stepTitle"]}" != step;
+        Task<JsonNode> AwaitAnswerAsync() =>
+            AwaitAsync(program, $"a sentence or the tick of {step}", seen => HasFeedback(seen) || IsDone(seen, step));
+    }
+
+    private static async Task FollowAsync(DemoProgram program, JsonNode feedback)
+    {
+        if ((string?)feedback["command"] is { } command)
+        {
+            (await PasteAsync(program, command)).Succeeded();
+            return;
+        }
+
+        Assert.Equal("Nobody has filled a cart. Add a mug to yours in the shop.", $"{feedback["text"]}");
+        await FillCartAsync(program);
+    }
+
+    private static async Task<string> ListLeftoversAsync(DemoProgram program) => (await PasteAsync(program, """
+        set -e
+        kubectl get job/clients svc/testdb-federated --ignore-not-found -o name
+        for context in demo-clustera demo-clusterb; do kubectl --context $context get svc -l federation -o name; done
+        """)).Succeeded().Output;
+
+    private static async Task<JsonNode> GoOnAsync(DemoProgram program)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Post, "/api/v1/progress/next");
+        request.Headers.Authorization = new("Bearer", DemoProgram.Passcode);
+        using var response = await program.Http.SendAsync(request, TestContext.Current.CancellationToken);
+        return JsonNode.Parse(await response.EnsureSuccessStatusCode().Content.ReadAsStringAsync(TestContext.Current.CancellationToken))!;
     }
 
     private static string DescribeMistake(string block, string changed)
@@ -111,6 +155,9 @@ public sealed partial class FeedbackPropertyTests
 
     private static bool HasFeedback(JsonNode progress) => progress["feedback"] is not null;
 
+    private static bool IsDone(JsonNode progress, string title) =>
+        (bool)progress["steps"]!.AsArray().Single(step => $"{step!["title"]}" == title)!["isDone"]!;
+
     private static void Log(string line) => TestContext.Current.TestOutputHelper!.WriteLine(line);
 
     /// <summary>Like a terminal, it goes on after a command that fails.</summary>
@@ -126,4 +173,7 @@ public sealed partial class FeedbackPropertyTests
 
     [GeneratedRegex(@"(?ms)^## (\d\. )?(?<title>[^\n]+)\n((?!^## ).)*?^```sh\n(?<lines>.*?)\n```")]
     private static partial Regex Block();
+
+    [GeneratedRegex(@"(?s)echo 'apiVersion: batch/v1.*?\| kubectl apply -f -")]
+    private static partial Regex ClientsBlock();
 }

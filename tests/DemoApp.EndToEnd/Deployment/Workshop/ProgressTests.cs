@@ -67,7 +67,7 @@ public sealed class ProgressTests
         await AwaitAsync(program, "a downtime", progress => (double?)progress["outage"]!["downtimeSeconds"] > 0);
         await program.DoAsync(Requests.Federate);
         await program.DoAsync("""{"kind":"route","cluster":"demo-clustera","service":"testdb-federated"}""");
-        await AwaitStepAsync(program, "repair");
+        await AwaitAsync(program, "the failover", progress => progress["outage"]!["failoverSeconds"] is not null);
         await program.RecoverDatabaseAsync();
         await AwaitAsync(program, "the repair", progress => progress["outage"]!.Status() == "repaired");
         await program.DoAsync(Requests.Reset);

@@ -128,6 +128,7 @@ public sealed class TeamConsoleTests
         Assert.Contains("clients-", await PasteAsync("Fail over"), StringComparison.Ordinal);
         await Button(console, "Go on: why the shop does not hang").ClickAsync();
         await Expect(console.Locator(".team-recap")).ToContainTextAsync("it reconnects until a connection answers");
+        await Expect(console.Locator("#guide .entry-note:not([hidden])")).ToHaveCountAsync(0);
         await Expect(console.FrameLocator("#shop iframe").Locator("#cart")).ToContainTextAsync("Majority Mug");
         Assert.StartsWith("world", await PasteAsync("Repair"), StringComparison.Ordinal);
         Assert.StartsWith("world", await PasteAsync("Clean up"), StringComparison.Ordinal);

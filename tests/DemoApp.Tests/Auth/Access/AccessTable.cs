@@ -62,6 +62,7 @@ internal static partial class AccessTable
         new("POST", "/api/v1/drill/hints", Caller.Presenter),
         new("POST", "/api/v1/drill/give-up", Caller.Presenter),
         new("GET", "/api/v1/progress/", Caller.Anonymous),
+        new("POST", "/api/v1/progress/next", Caller.Presenter),
         new("GET", "/api/v1/progress/drills", Caller.Anonymous),
         new("GET", "/api/v1/progress/drills/{id}", Caller.Anonymous, "/api/v1/progress/drills/none"),
         new("POST", "/mcp/", Caller.Anonymous, "/mcp", "{}"),

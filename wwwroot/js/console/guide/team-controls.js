@@ -1,5 +1,6 @@
 // @ts-check
 // Puts a team's controls into the guide, in place of the presenter's: the step's question and commands, the team's results, and the foot.
+import { moveTeamOn } from "../../shared/api.js";
 import { el, keyed, setNotice, setText } from "../../shared/dom.js";
 import { recordText } from "../../shared/dom/text.js";
 import { rooted } from "../../shared/root.js";
@@ -31,10 +32,6 @@ export function createTeamControls(hosts, { onChoice }) {
   const startOver = el("button.button-quiet", { type: "button" }, START_OVER.label);
 
   setPress(startOver, () => dialog.start(START_OVER));
-  setPress(toRepair, () => {
-    onChoice({ teamStep: "repair" });
-    copy.focus({ preventScroll: true });
-  });
   hosts.entry.replaceChildren(
     recap.element, feedback.element, setup, commands,
     el("div.guide-action", {}, question.form, el("div.guide-next", {}, copy, toDrills), question.receipt, toRepair, after, copier.status),
@@ -57,6 +54,12 @@ export function createTeamControls(hosts, { onChoice }) {
       setPress(copy, () => { void copier.copy(team.commands); });
       question.show(team.question);
       toRepair.hidden = !team.leadsToRepair;
+      setPress(toRepair, () => {
+        // A visitor only reads ahead. So does the team if its call is lost, until its first command of the repair.
+        if (team.movesTeam) void moveTeamOn();
+        onChoice({ teamStep: "repair" });
+        copy.focus({ preventScroll: true });
+      });
       setNotice(toDrills, team.drillLink);
       for (const button of [copy, toDrills]) setFilled(button, layout.filled === "next");
       setNotice(after, team.after && `Afterwards: ${team.after}`);

@@ -30,39 +30,20 @@ const OUTCOMES = {
 
 /** @param {Feed} feed @param {Progress} progress @param {Room} room @param {Browser} browser @returns {ModeModel} */
 export function teamGuideOf(feed, progress, { caption }, browser) {
-  const isAfterFailover = hasJustFailedOver(feed, progress);
-  const selected = browser.choices.teamStep, open = selected ?? stepToOpen(progress, isAfterFailover);
+  const selected = browser.choices.teamStep, open = selected ?? progress.step;
   // Commands that are pasted now would fail, or be taken back.
   const isPaused = selected === null && !progress.isDrilling && (feed.outage.phase === "Resetting" || feed.clusters.some(isStarting));
   const shown = isPaused ? undefined : browser.handout?.find(({ id }) => id === open);
-  const followUp = isAfterFailover ? shown?.followUp ?? null : null, block = followUp ?? shown;
-  const noteText = selected === null ? "This comes next." : "Your team is here.";
-  const note = open === progress.step ? null : { id: progress.step, text: noteText };
+  // The server keeps a team at a ticked step only for that step's second block.
+  const followUp = open === progress.step && isDone(progress, open) ? shown?.followUp ?? null : null, block = followUp ?? shown;
+  const note = open === progress.step ? null : { id: progress.step, text: "Your team is here." };
   return {
     mode: "team",
     layout: layoutOf(feed, browser, true),
     words: block ? { headline: block.headline, text: block.text } : { headline: caption.headline ?? caption.title, text: caption.text },
     entries: { steps: progress.steps, lessons: [], open, note },
-    team: teamControlsOf(feed, progress, { shown, followUp, isAfterFailover }, browser),
+    team: teamControlsOf(feed, progress, { shown, followUp }, browser),
   };
-}
-
-/** The guide stays at a ticked step that has more to show. @param {Progress} progress @param {boolean} isAfterFailover */
-function stepToOpen({ step, feedback, predictions }, isAfterFailover) {
-  if (feedback) return step;
-  // The second question opens only with the result of the first, and must come before the commands.
-  if (step === "failOver" && predictions.some(({ id, state }) => id === "pods" && state === "closed")) return "watch";
-  return isAfterFailover ? "failOver" : step;
-}
-
-/**
- * The second block of Fail over needs the federated Service, and a database that is still silent.
- * @param {Feed} feed @param {Progress} progress
- */
-function hasJustFailedOver({ clusters }, progress) {
-  const { step, outage, isDrilling } = progress;
-  if (step !== "repair" || isDrilling || outage?.status !== "running" || !isDone(progress, "failOver")) return false;
-  return clusters.some(({ name, route }) => name === outage.cluster && route?.service === "testdb-federated");
 }
 
 /** @param {Progress} progress @param {string} step */
@@ -73,25 +54,27 @@ function isDone({ steps }, step) {
 /**
  * @param {Feed} feed
  * @param {Progress} progress
- * @param {{ shown?: HandoutStep, followUp: HandoutBlock | null, isAfterFailover: boolean }} open
+ * @param {{ shown?: HandoutStep, followUp: HandoutBlock | null }} open
  * @param {Browser} browser
  */
-function teamControlsOf({ operations }, progress, { shown, followUp, isAfterFailover }, browser) {
+function teamControlsOf(feed, progress, { shown, followUp }, browser) {
   const feedback = shown?.id === progress.step ? progress.feedback : null;
-  const question = shown ? questionOf(progress, shown.id, browser) : null;
+  const question = shown && !progress.feedback?.needsReset ? questionOf(progress, shown.id, browser) : null;
   const isBehind = shown !== undefined && !followUp && isDone(progress, shown.id);
   return {
     feedback,
     question,
-    recap: shown && !feedback ? recapOf(progress, shown.id, isAfterFailover, browser) : null,
+    // A small screen has room for only two of the recap, the feedback and the commands.
+    recap: shown && (!feedback || question?.isAsking) ? recapOf(feed, progress, shown.id, browser) : null,
     commands: question?.isAsking ? "" : (followUp ?? shown)?.commands ?? "",
     // It would give an answer away before the step is done.
     after: isBehind ? shown.after : "",
     leadsToRepair: followUp !== null,
+    movesTeam: browser.isPresenter,
     showsSetup: shown?.id === "connect",
     drillLink: shown && DRILL_STEPS.includes(shown.id) ? drillLinkOf(progress) : "",
     results: resultsOf(progress),
-    reset: endedResetOf(operations, progress),
+    reset: endedResetOf(feed.operations, progress),
   };
 }
 
@@ -112,19 +95,20 @@ function predictedOf({ id, answers }, browser) {
 
 /**
  * A step is ticked before a team has read its outcome, so the next one begins with that.
- * @param {Progress} progress @param {string} step @param {boolean} isAfterFailover @param {Browser} browser @returns {Recap | null}
+ * @param {Feed} feed @param {Progress} progress @param {string} step @param {Browser} browser @returns {Recap | null}
  */
-function recapOf(progress, step, isAfterFailover, browser) {
+function recapOf(feed, progress, step, browser) {
   const find = (/** @type {string} */ wanted) => browser.handout?.find(({ id }) => id === wanted);
   const watch = find("watch"), failOver = find("failOver");
-  if (step === progress.step && step === "failOver" && watch) {
+  if (step === progress.step && step === "failOver" && !isDone(progress, step) && watch) {
     const command = watch.commands.slice(watch.commands.lastIndexOf("\n") + 1);
     return { predicted: null, text: watch.after, ...resultOf(progress, "pods", browser), command };
   }
-  if (step === progress.step && step === "repair" && failOver) {
+  if (step === "repair" && ["failOver", "repair"].includes(progress.step) && isDone(progress, "failOver") && failOver) {
     const result = resultOf(progress, "connections", browser);
+    const isFederated = feed.clusters.some(({ route }) => route?.service === "testdb-federated");
     // The handout explains the usual outcome, and must not contradict the lab.
-    const isUsual = result ? progress.predictions.some(({ observed }) => observed === "some") : isAfterFailover;
+    const isUsual = result ? progress.predictions.some(({ observed }) => observed === "some") : isFederated;
     if (isUsual) return { predicted: result?.predicted ?? null, text: failOver.after, command: null };
     return result && { ...result, command: null };
   }

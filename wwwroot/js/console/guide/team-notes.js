@@ -1,5 +1,5 @@
 // @ts-check
-// What a team's guide says besides its step: what was predicted and what happened, and the feedback on an attempt.
+// What a team's guide says besides its step: what was predicted and what happened, and what the step still lacks.
 import { el, setNotice, setSentence } from "../../shared/dom.js";
 import { showCopyLines } from "../common/copy-line.js";
 
