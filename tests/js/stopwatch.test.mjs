@@ -13,7 +13,8 @@ function open(t) {
   t.mock.method(Math, "random", () => 0.5);
   t.mock.method(globalThis, "fetch", (_url, { signal }) => new Promise((resolve, reject) => {
     signal.addEventListener("abort", reject);
-    requests.push({ signal, fail: reject, reply: (body, status = 200) => resolve({ status, json: async () => body }) });
+    const reply = (body, status = 200, headers = {}) => resolve({ status, headers: new Headers(headers), json: async () => body });
+    requests.push({ signal, fail: reject, reply });
   }));
   globalThis.document = { hidden: false };
   t.after(() => runStopwatch(null));
@@ -72,6 +73,17 @@ test("Stopwatch_WhoseOwnRequestIsLostOrRefused_DoesNotBlameTheDatabase", async (
   requests[1].reply({ detail: "Allow cookies." }, 400);
   await pass(0);
   assert.deepEqual(read(), ["", "–", "Allow cookies."]);
+});
+
+test("Stopwatch_WhileTheServerHasAnEarlierRequest_KeepsRunning_AndTimesTheNextFromItsOwnStart", async (t) => {
+  const { requests, show, pass } = open(t), read = show("timeout");
+
+  requests[0].reply({ detail: "Your last request is still waiting." }, 429, { "Retry-After": "1" });
+  await pass(900);
+  assert.deepEqual([read(), requests.length], [["", "0.9 s", WAITING], 1]);
+  await pass(100);
+  await pass(300);
+  assert.deepEqual([read(), requests.length], [["", "0.3 s", WAITING], 2]);
 });
 
 test("Stopwatch_InAHiddenTab_SendsNothing", async (t) => {

@@ -12,6 +12,9 @@ const QUICK_MS = 400;
 const TIMEOUT_MS = 30_000;
 const NO_RESPONSE = { wait: "–", sentence: "The demo did not respond, so this request has no result." };
 
+/** @param {number} milliseconds */
+const pause = (milliseconds) => new Promise((resume) => { setTimeout(resume, milliseconds); });
+
 /** @type {{ form: HTMLFormElement | null, request: AbortController | null }} */
 const current = { form: null, request: null };
 
@@ -27,13 +30,14 @@ export function runStopwatch(form) {
 async function run(form) {
   while (form === current.form) {
     if (!document.hidden) await measure(form);
-    await new Promise((resume) => { setTimeout(resume, refreshDelay(PAUSE_SECONDS)); });
+    await pause(refreshDelay(PAUSE_SECONDS));
   }
 }
 
 /** @param {HTMLFormElement} form */
 async function measure(form) {
-  const request = new AbortController(), startedAt = performance.now();
+  const request = new AbortController();
+  let startedAt = performance.now();
   current.request = request;
   const tick = () => {
     const waited = performance.now() - startedAt;
@@ -43,7 +47,14 @@ async function measure(form) {
   };
   tick();
   const ticker = setInterval(tick, TICK_MS);
-  const response = await fetch(form.action, { method: "POST", signal: request.signal }).catch(() => null);
+  const post = () => fetch(form.action, { method: "POST", signal: request.signal }).catch(() => null);
+  let response = await post();
+  // The server takes one request at a time, and still has the one that this page gave up when the slide changed or it reloaded.
+  while (response?.status === 429 && response.headers.get("Retry-After") === "1" && !document.hidden) {
+    await pause(1000);
+    startedAt = performance.now();
+    response = await post();
+  }
   const body = await response?.json().catch(() => null);
   clearInterval(ticker);
   show(form, read(form, response?.status, body));
