@@ -53,9 +53,10 @@ async function load() {
   const { status, page } = await askForPage(rooted(`/room-card?${query}`));
   const fresh = status === 200 ? page?.getElementById("room-card") : null;
   if (!fresh) return;
-  // The fail page has its card at the top, where it also turns for a new status.
-  if (document.body.dataset.kind && !fresh.hidden && versionOf(fresh) !== versionOf(card())) scrollTo(0, 0);
+  const isNews = !fresh.hidden && versionOf(fresh) !== versionOf(card());
   keepProductsInPlace(() => morph(card(), fresh));
+  // The card does not stick to the top on the fail page, or in a very low window.
+  if (isNews && getComputedStyle(/** @type {Element} */ (card().parentElement)).position !== "sticky") scrollTo(0, 0);
   runStopwatch(card().querySelector(".stopwatch"));
 }
 
