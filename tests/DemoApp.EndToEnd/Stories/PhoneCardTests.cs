@@ -1,5 +1,4 @@
 using System.Net;
-using System.Text.Json.Nodes;
 using DemoApp.EndToEnd.Pages;
 using DemoApp.EndToEnd.Running;
 using Microsoft.Playwright;
@@ -13,6 +12,7 @@ public sealed class PhoneCardTests
 {
     private const string Talk = """{"kind":"story","pause":"next","slides":true}""";
     private const string Card = "#room-card", Pressed = "[aria-pressed=true]", Experiment = "/api/v1/experiment";
+    private const string Offer = $"{Card} a[href='/takeaways']";
 
     [Fact]
     public async Task Question_MovesNoProduct_StaysInView_AndShowsTheCountedAnswer()
@@ -58,6 +58,7 @@ public sealed class PhoneCardTests
         await using var program = await DemoProgram.StartAsync();
         await using var browsers = await Browsers.StartAsync();
         var talk = await program.BeginAsync(Talk);
+        var axe = await Axe.LoadAsync();
         var plain = await browsers.OpenAsync($"{program.Address}", Phone(hasScript: false));
         await Button(plain, "Add Majority Mug to the cart").ClickAsync();
         await program.AskAsync("", $"/{talk}/next?act=break");
@@ -86,6 +87,7 @@ public sealed class PhoneCardTests
 
         await ShowAsync(program, talk, "timeout");
         await Expect(phone.Locator("#slide-timeout[data-outcome=failed]")).ToContainTextAsync("With the defaults, you waited");
+        await axe.CheckAsync(phone, "the fail page with a stopwatch");
         await WeighAsync(browsers, program, "first-visit-fail-page-stopwatch", Experiment);
 
         await program.AskAsync("", $"/{talk}/next?act=federate");
@@ -93,12 +95,34 @@ public sealed class PhoneCardTests
         await Expect(phone.Locator("#slide-one-connection")).ToContainTextAsync("Does your neighbour's?");
         await ShowAsync(program, talk, "hedging");
         await Expect(phone.Locator("#slide-hedging[data-outcome=replied]")).ToBeInViewportAsync();
+        await axe.CheckAsync(phone, "the shop with a stopwatch");
         await WeighAsync(browsers, program, "first-visit-shop-stopwatch", Experiment);
 
         await program.AskAsync("", $"/{talk}/next?act=repair");
         await Expect(phone.Locator(Card)).ToBeHiddenAsync();
-        await Until.SeenAsync("the press for the takeaways", () => program.AskAsync("", $"/{talk}/next?act=reset"), IsAccepted);
-        await Expect(phone.Locator($"{Card} a")).ToHaveAttributeAsync("href", "/takeaways");
+        // A talk ignores a press while its act runs.
+        await Until.SeenAsync("the offer of the takeaways", PressAndLookAsync, isOffered => isOffered);
+        Assert.Empty(axe.Violations);
+
+        async Task<bool> PressAndLookAsync()
+        {
+            await program.AskAsync("", $"/{talk}/next?act=reset");
+            return await phone.Locator(Offer).IsVisibleAsync();
+        }
+    }
+
+    [Fact]
+    public async Task TeamsShop_AtItsEnding_OffersTheTakeaways_UntilItStartsOver()
+    {
+        await using var program = await DemoProgram.StartAsync("0.05", "--Workshop:Team=team-1");
+        await using var browsers = await Browsers.StartAsync();
+        await program.DoAsync(Requests.Break);
+        await program.DoAsync(Requests.Repair);
+        var phone = await browsers.OpenAsync($"{program.Address}", Phone());
+
+        await Expect(phone.Locator(Offer)).ToBeVisibleAsync();
+        await program.DoAsync(Requests.Reset);
+        await Expect(phone.Locator(Offer)).ToBeHiddenAsync();
     }
 
     private static BrowserNewContextOptions Phone(bool hasScript = true) => new()
@@ -110,10 +134,8 @@ public sealed class PhoneCardTests
 
     private static ILocator Button(IPage page, string name) => page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true });
 
-    private static bool IsAccepted((HttpStatusCode Status, JsonNode Body, Uri? Location) response) => (int)response.Status < 300;
-
-    private static async Task ShowAsync(DemoProgram program, string talk, string slide) =>
-        await Until.SeenAsync($"the slide {slide}", () => program.AskAsync("", $"/{talk}/slides/{slide}"), IsAccepted);
+    private static async Task ShowAsync(DemoProgram program, string talk, string slide) => await Until.SeenAsync(
+        $"the slide {slide}", () => program.AskAsync("", $"/{talk}/slides/{slide}"), answer => answer.Status == HttpStatusCode.OK);
 
     private static async Task WeighAsync(Browsers browsers, DemoProgram program, string name, params string[] expectedPaths)
     {
