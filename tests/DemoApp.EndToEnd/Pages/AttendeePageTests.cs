@@ -31,6 +31,18 @@ public sealed class AttendeePageTests(PagesLab lab) : PagesLabTests(lab)
     }
 
     [Fact]
+    public async Task Page_WhileTheRoomIsShownNothing_DoesNotAskForItsCard()
+    {
+        var page = await Lab.OpenAsync();
+        var seen = await VisitsAsync(page);
+
+        await Until.SeenAsync("three refreshes, and so a heartbeat", () => VisitsAsync(page), visits => visits >= seen + 3);
+
+        var addresses = await page.EvaluateAsync<string[]>("performance.getEntriesByType('resource').map((entry) => entry.name)");
+        Assert.DoesNotContain(addresses, address => address.Contains("/room-card?", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task Page_WithoutScript_FillsACartAndOrders()
     {
         var page = await Lab.OpenAsync(script: false);

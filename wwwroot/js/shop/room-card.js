@@ -10,7 +10,7 @@ const NOT_CONFIRMED = "Your answer was not confirmed. Tap it again.";
 
 const card = () => /** @type {HTMLElement} */ (document.getElementById("room-card"));
 /** @param {Element} element */
-const versionOf = (element) => element.getAttribute("data-version");
+const versionOf = (element) => element.getAttribute("data-version") || null;
 /** @param {Element} element */
 const answerOn = (element) => element.querySelector('[aria-pressed="true"]')?.getAttribute("value");
 
