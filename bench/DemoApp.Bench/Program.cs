@@ -13,6 +13,7 @@ var measurements = new OrderedDictionary<string, Func<CancellationToken, Task<Fi
     ["phone"] = PhoneLoadTime.MeasureAsync,
     ["live"] = LiveLatency.MeasureAsync,
     ["answers"] = AnswerBurst.MeasureAsync,
+    ["experiment"] = ExperimentWaits.MeasureAsync,
     ["board"] = BoardCost.MeasureAsync,
     ["calls"] = CallTimes.MeasureAsync,
     ["testdb"] = TestdbThroughput.MeasureAsync,

@@ -45,11 +45,17 @@ internal sealed partial class Phone : IDisposable
     }
 
     /// <summary>Answers the room's question as the page's script does. A refusal is returned, and not thrown.</summary>
-    public async Task<HttpStatusCode> AnswerAsync(string question, string answer, CancellationToken ct)
+    public Task<HttpStatusCode> AnswerAsync(string question, string answer, CancellationToken ct) =>
+        PostAsync($"/api/v1/predictions/{question}", JsonContent.Create(new { answer }), ct);
+
+    /// <summary>Sends one request of the experiment in the same way.</summary>
+    public Task<HttpStatusCode> TakePartAsync(CancellationToken ct) => PostAsync("/api/v1/experiment", content: null, ct);
+
+    private async Task<HttpStatusCode> PostAsync(string path, HttpContent? content, CancellationToken ct)
     {
-        using var request = new HttpRequestMessage(HttpMethod.Post, $"/api/v1/predictions/{question}")
+        using var request = new HttpRequestMessage(HttpMethod.Post, path)
         {
-            Content = JsonContent.Create(new { answer }),
+            Content = content,
             Headers = { { "Origin", http.BaseAddress!.GetLeftPart(UriPartial.Authority) } },
         };
         using var response = await http.SendAsync(request, ct);

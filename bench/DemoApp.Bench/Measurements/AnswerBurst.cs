@@ -13,42 +13,21 @@ internal static class AnswerBurst
 {
     private const string Question = "pods";
 
-    /// <summary>Loopback is exempt from most limits, so the phones name this address, as a proxy in front of the lab would.</summary>
-    private const string RoomAddress = "203.0.113.7";
-
-    /// <summary>The stage's poll, as in wwwroot/js/stage/stage.js.</summary>
-    private const string StagePoll = "/api/v1/audience?tiles=400";
-
     private static readonly int Phones = Runs.Size(3000, quick: 100), Seconds = Runs.Size(5, quick: 1);
 
     public static async Task<Figure[]> MeasureAsync(CancellationToken ct)
     {
-        await using var lab = new Lab { Settings = ["--ForwardedHeaders:KnownProxies:0=127.0.0.1"] };
+        await using var lab = new Lab { Settings = [Room.TrustsProxy] };
         await lab.StartAsync(ct);
         using var stage = lab.CreatePresenter();
-        await lab.Server.WaitUntilAsync("healthy clusters", () => AreHealthyAsync(stage, ct), ct);
-        (await stage.PostAsJsonAsync("/api/v1/operations", new { kind = "story", pause = "next" }, ct)).EnsureSuccessStatusCode();
-        await lab.Server.WaitUntilAsync("the question", async () => await ReadAnsweredAsync(stage, ct) is not null, ct);
+        await Room.ShowSlideAsync(lab, stage, await Room.StartTalkAsync(lab, stage, ct), $"ask-{Question}", ct);
 
         var news = new NewsCounter();
-        Phone[] phones = [.. Enumerable.Range(0, Phones).Select(_ => new Phone(lab.Server.Address, RoomAddress))];
-        await using var feeds = new Disposables<HubClient>(phones.Select(_ => new HubClient(news.Receive, RoomAddress)));
-        try
-        {
-            var arriving = new ParallelOptions { MaxDegreeOfParallelism = 16, CancellationToken = ct };
-            await Parallel.ForAsync(0, Phones, arriving, async (n, token) =>
-            {
-                await phones[n].RefreshAsync(token);
-                await feeds.All[n].StartAsync(lab.Server.Address, ct);
-            });
-            await lab.Server.WaitUntilAsync("the question in a heartbeat", () => Task.FromResult(news.HasVersion), ct);
-            await Runs.WaitAsync(2, ct);
-            return await AnswerAsync(phones, stage, news, ct);
-        }
-        finally
-        {
-            Array.ForEach(phones, phone => phone.Dispose());
-        }
+        await using var room = new Room(Phones, lab.Server.Address, news.Receive);
+        await room.ArriveAsync(ct);
+        await lab.Server.WaitUntilAsync("the question in a heartbeat", () => Task.FromResult(news.HasVersion), ct);
+        await Runs.WaitAsync(2, ct);
+        return await AnswerAsync(room.Phones, stage, news, ct);
     }
 
     private static async Task<Figure[]> AnswerAsync(Phone[] phones, HttpClient stage, NewsCounter news, CancellationToken ct)
@@ -90,13 +69,10 @@ internal static class AnswerBurst
         return double.PositiveInfinity;
     }
 
-    private static async Task<bool> AreHealthyAsync(HttpClient stage, CancellationToken ct) =>
-        (await stage.GetFromJsonAsync<JsonArray>("/api/v1/clusters", ct))!.All(cluster => $"{cluster!["health"]}" == "Healthy");
-
     /// <returns>Null until the question is asked.</returns>
     private static async Task<int?> ReadAnsweredAsync(HttpClient stage, CancellationToken ct)
     {
-        var predictions = (await stage.GetFromJsonAsync<JsonNode>(StagePoll, ct))!["predictions"]!.AsArray();
+        var predictions = (await stage.GetFromJsonAsync<JsonNode>(Room.StagePoll, ct))!["predictions"]!.AsArray();
         return (int?)predictions.FirstOrDefault(prediction => $"{prediction!["id"]}" == Question)?["answered"];
     }
 
