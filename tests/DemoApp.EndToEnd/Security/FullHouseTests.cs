@@ -32,6 +32,8 @@ public sealed class FullHouseTests(SmallHouse house) : IClassFixture<SmallHouse>
             Assert.Equal(HttpStatusCode.OK, answers[0]);
             // Who is in stays in, and the controls are for the presenter.
             Assert.Equal(HttpStatusCode.OK, await VisitAsync(visitors[0]));
+            using var participant = new HttpClient { BaseAddress = program.Address };
+            Assert.Equal(HttpStatusCode.ServiceUnavailable, (await participant.PostAsync("/api/v1/experiment", null, Ct)).StatusCode);
             using var newcomer = new HttpClient { BaseAddress = program.Address };
             foreach (var path in new[] { "/admin", "/livez", "/metrics", "/api/v1/live" })
             {

@@ -54,9 +54,7 @@ internal static class ExperimentEndpoints
         {
             await FinishAsync(http, request, room);
         }
-        var site = sites.Find(http.Request.Form["site"].ToString()) ?? sites.Home;
-        http.Response.StatusCode = StatusCodes.Status303SeeOther;
-        http.Response.Headers.Location = http.Request.PathBase.Value + CartForm.PageOf(site.Config.Name);
+        RoomCardForm.RedirectToShop(http, sites);
     }
 
     /// <returns>Null if no slide of the experiment is shown.</returns>

@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using DemoApp.Features.Shop.Carts;
 using DemoApp.Platform.Edge;
 using DemoApp.Platform.Errors;
 using DemoApp.Redis;
@@ -42,9 +41,7 @@ internal static class AnswerEndpoints
             // The page of a 409 would look like the outage.
             LateAnswerCookie.Give(http);
         }
-        var site = sites.Find(http.Request.Form["site"].ToString()) ?? sites.Home;
-        http.Response.StatusCode = StatusCodes.Status303SeeOther;
-        http.Response.Headers.Location = http.Request.PathBase.Value + CartForm.PageOf(site.Config.Name);
+        RoomCardForm.RedirectToShop(http, sites);
     }
 }
 
