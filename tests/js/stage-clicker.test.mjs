@@ -25,7 +25,7 @@ class Element {
 const BREAKING = { begunAt: iso(1) };
 
 /** Opens a stage, and lets the test set the time. `sent` has the stage's commands. */
-function openStage(context, { presenter = false } = {}) {
+function openStage(context, { presenter = false, hiddenMode = false } = {}) {
   const sent = [];
   let second = 0;
   context.mock.method(performance, "now", () => second * 1000);
@@ -42,7 +42,7 @@ function openStage(context, { presenter = false } = {}) {
     second = time;
     const story = { act: "healthy", next: "break", pause: null, nextAt: null, begunAt: null, waitsFor: null, ...change };
     const feed = feedOf(history, second, [{ id: "story-1", kind: "story", status, steps: [], story }]);
-    acts.show({ ...feed, outage: { ...feed.outage, act: story.position ?? story.act, ending } }, at(second));
+    acts.show({ ...feed, hiddenMode, outage: { ...feed.outage, act: story.position ?? story.act, ending } }, at(second));
     return head.text.textContent;
   }
 
@@ -76,6 +76,12 @@ test("Press_OfAPresenter_IsSentToTheStory", async (context) => {
   captionAt(0);
   await pressForward();
   assert.deepEqual(sent, ["operations/story-1/next?act=break"]);
+});
+
+test("Press_WhileTheCauseIsHidden_TurnsTheSlide_AndShowsNoCaption", async (context) => {
+  const { captionAt, pressForward, sent } = openStage(context, { presenter: true, hiddenMode: true });
+  captionAt(0, { slides: ["defaults", "timeout"], slide: "defaults" });
+  assert.deepEqual([await pressForward(), sent], ["", ["operations/story-1/slides/timeout"]]);
 });
 
 test("Press_AfterASignOut_IsNotSent", async (context) => {

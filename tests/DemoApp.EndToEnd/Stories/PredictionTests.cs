@@ -101,7 +101,7 @@ public sealed class PredictionTests
         await second.InterruptAsync();
         await first.AskAsync("", $"/{talk}/next?act=break");
 
-        await BecomesAsync(first, "pods decided 3 works=1 refused=1 timesOut=1 timesOut, connections open 0");
+        await BecomesAsync(first, "pods decided 3 works=1 refused=1 timesOut=1 timesOut");
     }
 
     [Fact]

@@ -20,6 +20,7 @@ const SUMMARIES = {
 const ACTS = Object.keys(TITLES);
 const SIGN_IN = "The clicker cannot control the story from this browser. Sign in at /admin here, or click into the console.";
 export const CLOSING_CAPTION = { act: "closing", title: "Takeaways", headline: "Three things to take home", text: "" };
+export const NO_SCENE = { act: null, closing: false, lesson: null, slide: null };
 const SIGN_IN_MS = 6000, WAIT_MS = 4000;
 
 /** Returns the act that is `offset` acts away, and wraps around. */
@@ -52,10 +53,11 @@ export function createStageActs(head) {
   let closing = false, lesson = null, shownAt = 0, screen = "", dismissed = null;
 
   function show() {
-    if (urgent) return;
-    const shown = currentCaption(), isRefused = performance.now() - refusedAt < SIGN_IN_MS;
-    showCaption(head, isRefused ? { ...shown, text: SIGN_IN } : shown);
+    const isRefused = performance.now() - refusedAt < SIGN_IN_MS;
     setNotice(head.remark, isRefused ? SIGN_IN : remark());
+    if (urgent) return;
+    const shown = currentCaption();
+    showCaption(head, isRefused ? { ...shown, text: SIGN_IN } : shown);
   }
 
   function currentCaption() {
@@ -108,6 +110,7 @@ export function createStageActs(head) {
   }
 
   return {
+    /** While the cause is hidden, the clicker still leads a talk, but the acts and the takeaways stay off the stage. */
     show(feed, nowMs) {
       const storyBefore = story, screenBefore = screen;
       let act;
@@ -122,10 +125,10 @@ export function createStageActs(head) {
       // A preview ends when the room moves on, and when a story or an ending takes the clicker over.
       if (act !== now || isActiveStory(story) || screen !== screenBefore) told = now = act;
       hasActs = feed.clusters.every((cluster) => cluster.kubernetes !== false);
-      urgent = false;
+      urgent = feed.hiddenMode === true;
       show();
-      const lacksStory = feed.hiddenMode && story === null;
-      return { act: lesson === null ? caption.act : null, closing, lesson, slide: shownSlide(story), lacksStory };
+      if (urgent) return { ...NO_SCENE, slide: shownSlide(story) };
+      return { act: lesson === null ? caption.act : null, closing, lesson, slide: shownSlide(story) };
     },
     /** Something else is more urgent than any act. */
     interrupt(title, text) {

@@ -11,7 +11,7 @@ import { hasPhones } from "../shared/slides/model.js";
 import { createSlideView } from "../shared/slides/view.js";
 import { pollWhileVisible } from "../shared/visible-poll.js";
 import { linkWords, pageState } from "../shared/words.js";
-import { createStageActs } from "./stage-acts.js";
+import { createStageActs, NO_SCENE } from "./stage-acts.js";
 import { createStageApplications } from "./stage-applications.js";
 import { createClosing } from "./stage-closing.js";
 import { createStageDrill } from "./stage-drill.js";
@@ -24,7 +24,6 @@ import { createWall, MAX_TILES } from "./stage-wall.js";
 
 const AUDIENCE_POLL_MS = 1000;
 const BADGES = { lab: "LAB", real: "REAL" };
-const NO_SCENE = { act: null, closing: false, lesson: null, slide: null, lacksStory: false };
 
 const part = (id) => document.getElementById(id);
 const acts = createStageActs(
@@ -64,10 +63,9 @@ function show(feed) {
   // The age ticks every second, which a screen reader must not announce.
   part("act-words").setAttribute("aria-live", stale ? "off" : "polite");
   const quiz = drill.show(feed);
-  scene = NO_SCENE;
+  scene = stale ? NO_SCENE : acts.show(feed, now);
   if (stale) acts.interrupt("Connection lost", `Retrying. Last update ${duration(staleMs)} ago.`);
   else if (quiz) acts.interrupt(...quiz);
-  else scene = acts.show(feed, now);
   closing.show(feed, scene);
   showSlide();
   if (!stale) shop.show(feed.clusters);
@@ -78,7 +76,7 @@ function show(feed) {
 
 function showSlide() {
   // While the cause is hidden, only a presenter's feed has the story. The room's figures still name the experiment's slide.
-  const slide = scene.lacksStory ? audience?.experiment?.slide ?? null : scene.slide;
+  const slide = live?.feed.causeHidden && staleMs === null ? audience?.experiment?.slide ?? null : scene.slide;
   slides.show(slide, audience, hasPhones(invitation.current(), audience));
   invitation.show(slide ?? scene.act, scene.act === "healthy" && part("shop").hidden && part("slide").hidden);
 }
