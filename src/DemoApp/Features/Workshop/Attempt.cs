@@ -4,7 +4,7 @@ namespace DemoApp.Features.Workshop;
 
 /// <summary>A team has run a command that belongs to a step, rightly or not.</summary>
 /// <param name="At">When its last such command was seen.</param>
-internal sealed record Attempt(TeamStep Step, DateTimeOffset At)
+internal sealed record Attempt(DateTimeOffset At)
 {
     /// <summary>The time that a command gets to take effect, and a team to paste the next one.</summary>
     public static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(5);
@@ -17,7 +17,7 @@ internal sealed record Attempt(TeamStep Step, DateTimeOffset At)
         {
             return null;
         }
-        return IsSeen(before, facts) ? new(before.NextTask, facts.At) : before.Attempt;
+        return IsSeen(before, facts) ? new(facts.At) : before.Attempt;
     }
 
     /// <summary>Returns whether the facts show the team at work on its <see cref="ProgressRecord.NextTask"/>.</summary>
