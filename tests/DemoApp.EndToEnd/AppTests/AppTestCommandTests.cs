@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using DemoApp.EndToEnd.Running;
 using Xunit;
 
@@ -34,7 +35,7 @@ public sealed class AppTestCommandTests : IDisposable
             "the last scenario", () => process.HasExited || lines.Text.Contains("[3/3]", StringComparison.Ordinal), () => lines.Text,
             TimeSpan.FromMinutes(3));
 
-        (await Tool.RunAsync("kill", ["-INT", $"{process.Id}"])).Succeeded();
+        Assert.True(process.Signal(PosixSignal.SIGINT));
         await process.WaitForExitAsync(TestContext.Current.CancellationToken);
 
         Assert.True(process.ExitCode == 2, lines.Text);

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using DemoApp.EndToEnd.Running;
 using Xunit;
 
@@ -79,7 +80,7 @@ public sealed class SentinelAndTlsCommandTests : IDisposable
         var children = await Tool.RunAsync("sh", ["-c", $"grep -ls '^PPid:.{process.Id}$' /proc/[0-9]*/status"]);
         var servers = children.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
-        (await Tool.RunAsync("kill", ["-INT", $"{process.Id}"])).Succeeded();
+        Assert.True(process.Signal(PosixSignal.SIGINT));
         await process.WaitForExitAsync(TestContext.Current.CancellationToken);
 
         Assert.StartsWith("OK 3 usable", quorum.Output, StringComparison.Ordinal);

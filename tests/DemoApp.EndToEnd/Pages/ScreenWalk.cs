@@ -1,6 +1,5 @@
 using System.Net;
 using System.Runtime.CompilerServices;
-using System.Runtime.InteropServices;
 using System.Text.Json.Nodes;
 using DemoApp.EndToEnd.Deployment.Own;
 using DemoApp.EndToEnd.Operations;
@@ -241,7 +240,7 @@ public sealed class ScreenWalk : IAsyncDisposable
 
         redis.Signal(Signals.Stop);
         await RecordAsync("plain-redis-silent", shop: "Silent");
-        redis.Signal(PosixSignal.SIGKILL);
+        redis.Signal(Signals.Kill);
         await RecordAsync("plain-redis-refused", shop: "Down");
         Assert.Empty(pending);
     }

@@ -109,7 +109,7 @@ internal sealed class ConnectionSet : IAsyncDisposable
             while (!Connecting.IsCompleted)
             {
                 socket?.Dispose();
-                await Task.WhenAny(Connecting, Task.Delay(RetryInterval, time));
+                await ((Task)Connecting.WaitAsync(RetryInterval, time)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
             if (Connecting.IsCompletedSuccessfully)
             {

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Runtime.InteropServices;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using DemoApp.EndToEnd.Running;
@@ -31,7 +30,7 @@ public sealed partial class OwnRedisTests
         Assert.Equal(HttpStatusCode.UnprocessableEntity, (await demo.AskAsync(Requests.Reset)).Status);
 
         foreach (var (signal, status, title) in
-            new[] { (Signals.Stop, 504, "Redis is silent"), (PosixSignal.SIGKILL, 500, "Redis is down") })
+            new[] { (Signals.Stop, 504, "Redis is silent"), (Signals.Kill, 500, "Redis is down") })
         {
             redis.Signal(signal);
             await demo.StatusBecomesAsync("/", status);
@@ -151,7 +150,7 @@ public sealed partial class OwnRedisTests
 
         Assert.Contains("TestdbNodes", (await OwnSetup.CheckAsync(flags)).Checks[0].Remedy, StringComparison.Ordinal);
         Assert.True((await OwnSetup.CheckAsync(withNodes)).Ok);
-        primary.Signal(PosixSignal.SIGKILL);
+        primary.Signal(Signals.Kill);
         Assert.Contains("names no primary", (await OwnSetup.CheckAsync(withNodes)).Checks[0].Remedy, StringComparison.Ordinal);
     }
 

@@ -81,7 +81,7 @@ public sealed partial class NewLabTests
     }
 
     [Theory]
-    [InlineData(PosixSignal.SIGKILL)]
+    [InlineData(Signals.Kill)]
     [InlineData(PosixSignal.SIGTERM)]
     public async Task Signal_AfterTheRequest_EndsTheProgram_AndItsNextStartIsANewLab(PosixSignal signal)
     {
