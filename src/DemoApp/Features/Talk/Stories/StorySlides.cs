@@ -68,7 +68,7 @@ internal static class StorySlides
             Slides.ResultPods => HasResult(prediction, wasSeen: story.SeenSlides.Contains(Slides.AskPods)),
             Slides.ResultConnections => HasResult(prediction, wasSeen: story.SeenSlides.Contains(Slides.AskConnections)),
             Slides.Defaults or Slides.Timeout => !cluster.IsDatabaseServing,
-            _ => cluster.Route == TestdbRoute.Federated && facts is { HasFederatedPeer: true, Endpoints.Length: > 1 },
+            _ => cluster.Route == TestdbRoute.Federated && facts is { HasFederatedBoth: true, Endpoints.Length: > 1 },
         };
     }
 
