@@ -8,7 +8,7 @@ import { followCaption } from "../../wwwroot/js/shared/room-caption.js";
 import { loadScene, SCENES } from "./scenes.mjs";
 
 const cues = ["healthy", "break", "watch", "federate", "repair", "reset"].map((act) => ({ act, sees: act, say: [{ text: act, when: "Any" }] }));
-const speaker = { notes: { cues, predictions: [], lessons: [], questions: [] }, hasPhones: true };
+const speaker = { notes: { cues, slides: [], lessons: [], questions: [] }, hasPhones: true };
 
 function modelOf(scene, { isPresenter = true, isOnTop = false, laterMs = 0, mode, ...choices } = {}) {
   const { feed: recorded, now } = loadScene(scene), feed = { ...recorded, mode: mode ?? recorded.mode };
@@ -55,6 +55,14 @@ test("FilledButton_InATalk_DoesWhatForwardDoes_AndNeverStartsOver", () => {
   assert.deepEqual(new Set(commands), new Set(["start", "close", "wait"]));
   const presses = ["talk-break", "talk-watch"].map((scene) => modelOf(scene).controls.button.press);
   assert.deepEqual(presses, [{ command: "wait" }, { command: "next" }]);
+});
+
+test("Guide_OnASlide_NamesIt_AndOffersBothNeighboursBesideNextAct", () => {
+  const { script, slides, button, cue } = modelOf("talk-timeout").controls;
+  assert.deepEqual([script.title + script.position, cue, button.press],
+    ["Watch, slide 3 of 4", "Press forward (→) to show the second question.", { command: "next" }]);
+  assert.deepEqual(slides, { previous: { command: { slide: "defaults" } }, next: { command: { slide: "ask-connections" } } });
+  assert.equal(modelOf("rehearsal").controls.slides, undefined);
 });
 
 test("FilledButton_OnRealClusters_StartsTheLessonThatForwardDoesNot", () => {

@@ -29,7 +29,7 @@ public sealed class ScreenWalk : IAsyncDisposable
         [
             "start", "rehearsal", "checklist", "talk-healthy", "talk-break", "talk-watch", "talk-fail-over", "talk-repair",
             "talk-takeaways", "talk-lesson-1", "talk-lesson-1-result", "talk-lesson-2", "talk-lesson-2-result", "talk-lesson-3",
-            "talk-lesson-3-result", "talk-questions",
+            "talk-lesson-3-result", "talk-questions", .. Screens.Slides.Select(slide => $"talk-{slide}"),
         ],
         [nameof(Outages_AtADesk_ReachEachScene)] =
         [
@@ -54,7 +54,7 @@ public sealed class ScreenWalk : IAsyncDisposable
     private DemoProgram lab = null!;
     private Browsers browsers = null!;
     private SceneRecorder recorder = null!;
-    private IPage console = null!, stage = null!;
+    private IPage console = null!, stage = null!, phone = null!;
 
     private ILocator Filled => console.Locator(".guide-button:visible");
 
@@ -273,7 +273,7 @@ public sealed class ScreenWalk : IAsyncDisposable
     private async Task OpenWithAnAttendeeAsync(params string[] settings)
     {
         await OpenAsync(await DemoProgram.StartAsync("0.05", [PublicAddress, .. settings]));
-        var phone = await browsers.OpenAsync($"{lab.Address}", 390, 844);
+        phone = await browsers.OpenAsync($"{lab.Address}", 390, 844);
         await phone.GetByRole(AriaRole.Button, new() { Name = "Add Majority Mug" }).ClickAsync();
         await Expect(stage.Locator("#wall li")).ToHaveCountAsync(1);
     }
@@ -299,14 +299,26 @@ public sealed class ScreenWalk : IAsyncDisposable
         await using var cordon = await Cordon.CreateAsync(lab);
         await Browsers.PressAsync(console, "Start the talk");
         await RecordActAsync("Healthy", "Press forward", shop: "Serving");
+        await RecordQuestionAsync("ask-pods", answer: "works");
         await Filled.ClickAsync();
         await RecordActAsync("Break", "Waiting for the pods", shop: "Down");
         await cordon.LiftAsync();
-        foreach (var (act, shop) in ((string, string)[])[("Watch", "Silent"), ("Fail over", "Serving"), ("Repair", "Serving")])
-        {
-            await RecordActAsync(act, "Press forward", shop);
-            await Filled.ClickAsync();
-        }
+
+        await RecordActAsync("Watch", "Press forward", shop: "Silent");
+        await RecordSlideAsync("result-pods", "[data-current]");
+        await RecordSlideAsync("defaults", "[data-current]");
+        await RecordSlideAsync("timeout", "[data-current]");
+        await RecordQuestionAsync("ask-connections", answer: "some");
+        await Filled.ClickAsync();
+
+        await RecordActAsync("Fail over", "Press forward", shop: "Serving");
+        await RecordSlideAsync("one-connection", ".slide-legend");
+        await RecordSlideAsync("result-connections", "[data-current]");
+        await RecordSlideAsync("hedging", ".slide-legend");
+        await Filled.ClickAsync();
+
+        await RecordActAsync("Repair", "Press forward", shop: "Serving");
+        await Filled.ClickAsync();
         await Expect(Filled).ToHaveTextAsync($"Next: {Lessons[0]}");
         await RecordEndingAsync("talk-takeaways");
 
@@ -325,6 +337,23 @@ public sealed class ScreenWalk : IAsyncDisposable
             await Expect(console.Locator(".talk-instruction")).ToContainTextAsync(cue);
             await RecordAsync($"talk-{act.ToLowerInvariant().Replace(' ', '-')}", shop);
         }
+    }
+
+    private async Task RecordQuestionAsync(string slide, string answer)
+    {
+        await Button("Next slide").ClickAsync();
+        await phone.GetByRole(AriaRole.Button, new() { Name = answer, Exact = true }).ClickAsync();
+        await Expect(stage.Locator($"[data-slide={slide}]")).ToContainTextAsync("1 has answered");
+        await recorder.RecordAsync($"talk-{slide}");
+    }
+
+    /// <param name="measured">Selects what the slide has only once its result is known.</param>
+    private async Task RecordSlideAsync(string slide, string measured)
+    {
+        await Button("Next slide").ClickAsync();
+        await Expect(stage.Locator($"[data-slide={slide}] {measured}")).ToBeVisibleAsync();
+        await Expect(console.Locator($"[data-slide={slide}]")).ToBeVisibleAsync();
+        await recorder.RecordAsync($"talk-{slide}");
     }
 
     private async Task PlayAsync(string lesson, string scene)

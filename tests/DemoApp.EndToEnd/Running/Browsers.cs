@@ -59,13 +59,20 @@ internal sealed class Browsers : IAsyncDisposable
         page.PageError += (_, error) => complaints.Enqueue($"{page.Url}: {error}");
         page.Console += (_, message) =>
         {
-            if (message.Type == "error" && !message.Text.Contains("status of 50", StringComparison.Ordinal))
+            if (message.Type == "error" && !IsPartOfTheDemo(message))
             {
                 complaints.Enqueue($"{page.Url}: {message.Text}");
             }
         };
         return page;
     }
+
+    /// <summary>The shop fails on purpose, and a phone may send one more request of the experiment after its slide has gone.</summary>
+    private static bool IsPartOfTheDemo(IConsoleMessage message) => HasStatus(message, "50")
+        || (HasStatus(message, "409") && message.Location.Contains("/api/v1/experiment", StringComparison.Ordinal));
+
+    private static bool HasStatus(IConsoleMessage message, string start) =>
+        message.Text.Contains($"status of {start}", StringComparison.Ordinal);
 
     /// <summary>Opens the console by the passcode, which works more than once, unlike the banner's link.</summary>
     public async Task<IPage> SignInAsync(DemoProgram program)

@@ -39,9 +39,11 @@ public sealed class ConsoleCallsTests(SceneFixture scenes)
     }
 
     [Theory]
-    [InlineData("talk-healthy", "break")]
-    [InlineData("talk-watch", "federate")]
-    public async Task Forward_InATalk_NamesTheActThatTheConsoleAnnounces(string scene, string act)
+    [InlineData("talk-healthy", "/slides/ask-pods")]
+    [InlineData("talk-ask-pods", "/next?act=break")]
+    [InlineData("talk-defaults", "/slides/timeout")]
+    [InlineData("talk-ask-connections", "/next?act=federate")]
+    public async Task Forward_InATalk_NamesTheSlideOrTheActThatTheConsoleAnnounces(string scene, string call)
     {
         await using var console = await scenes.OpenAsync($"console/{scene}");
         await console.AdvanceAsync(seconds: 3);
@@ -49,7 +51,7 @@ public sealed class ConsoleCallsTests(SceneFixture scenes)
         await console.Page.Keyboard.PressAsync("ArrowRight");
         await console.AdvanceAsync(seconds: 1);
 
-        Assert.EndsWith($"/next?act={act}", Assert.Single(console.Commands).Url, StringComparison.Ordinal);
+        Assert.EndsWith(call, Assert.Single(console.Commands).Url, StringComparison.Ordinal);
     }
 
     [Theory]

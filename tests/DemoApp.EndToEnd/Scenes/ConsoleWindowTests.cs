@@ -120,6 +120,21 @@ public sealed class ConsoleWindowTests(SceneFixture scenes)
     }
 
     [Fact]
+    public async Task Slides_InALowLaptopWindow_AreWhole_WithTheirLinesAndNextAct()
+    {
+        foreach (var slide in Screens.Slides)
+        {
+            await using var console = await scenes.OpenAsync($"console/talk-{slide}");
+            await console.ResizeAsync(new(1280, 590));
+
+            foreach (var part in (string[])[".slide-page", ".talk-say", ".guide-button", ".talk-instruction"])
+            {
+                await Assertions.Expect(console.Page.Locator(part)).ToBeInViewportAsync(new() { Ratio = 0.99f });
+            }
+        }
+    }
+
+    [Fact]
     public async Task Focus_MovedBackwardsOnAPhone_StaysBelowTheHeader()
     {
         await using var console = await scenes.OpenAsync("console/desk-watch");

@@ -16,7 +16,7 @@ public sealed class GuideRoomTests(SceneFixture scenes)
     [InlineData("desk-watch", "Fail over to demo-clusterb | The same with kubectl | Lessons and more | Start over")]
     [InlineData("desk-ending", "Next: Lose one pod | Replay | Report | Lessons and more | Start over")]
     [InlineData("desk-lesson", "Lose one pod … | Cancel | Connect kubectl | Lessons and more | Start over")]
-    [InlineData("talk-watch", "Next act | Notes and more | Pause")]
+    [InlineData("talk-watch", "Next slide | Next act | Notes and more | Pause")]
     [InlineData("talk-takeaways", "Next: Lose one pod | Replay | Report | Lessons and more | Start over")]
     public async Task Strip_HasItsFewControls(string scene, string expected)
     {

@@ -58,8 +58,12 @@ internal static class Screens
         "plain-redis-refused", "plain-redis-silent",
     ];
 
+    public static IReadOnlyList<string> Slides { get; } =
+        ["ask-pods", "result-pods", "defaults", "timeout", "ask-connections", "one-connection", "result-connections", "hedging"];
+
     public static IReadOnlyList<Screen> All { get; } =
     [
+        .. Slides.SelectMany(slide => (Screen[])[new(Console, $"talk-{slide}"), new(Stage, $"talk-{slide}")]),
         .. OnConsoleAndStage.SelectMany(scene => (Screen[])[new(Console, scene), new(Stage, scene)]),
         new(Console, "rehearsal"), new(Console, "desk-break"), new(Console, "desk-fail-over"), new(Console, "talk-questions"),
         new(Console, "start", "lesson-selected", page => page.Button("Break it again, prepared").ClickAsync()),

@@ -29,7 +29,7 @@
         - listitem:
           - button "Cut the link"
     - paragraph:
-      - text: The talk takes five minutes, and tells you what to say.
+      - text: The talk takes 5 to 20 minutes, and tells you what to say.
       - link "Open the stage":
         - /url: /stage
       - text: on the projector. It shows the QR code for the phones.
@@ -46,7 +46,7 @@
       - list:
         - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "Replication between demo-clustera and demo-clusterb: lag 0 ms."
+        - listitem: "Replication between demo-clustera and demo-clusterb: lag 1 ms."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -69,19 +69,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 33s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 30s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 10s":
-            - row "demo-clustera-1 2/2 Running 0 8s":
-            - row "demo-clustera-2 2/2 Running 0 8s":
+            - row "demo-clustera-0 2/2 Running 0 22s":
+            - row "demo-clustera-1 2/2 Running 0 16s":
+            - row "demo-clustera-2 2/2 Running 0 15s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 6 s."
-        - listitem: "Database in demo-clustera: serving for 5 s."
+        - listitem: "Shop in demo-clustera: 200 for 12 s."
+        - listitem: "Database in demo-clustera: serving for 10 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -128,7 +128,7 @@
 #   Active-
 #   Active
 #   replication
-#   lag 0 ms
+#   lag 1 ms
 # drawn:
 #   demo-clustera
 #   Shop

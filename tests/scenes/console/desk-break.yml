@@ -104,7 +104,7 @@
 #   down for 2 s
 #   0 of 3 pods
 #   no quorum
-#   Redis cluster (rec)
+#   rec deletes its pods
 #   RecoveryReset
 #   B
 #   demo-clusterb

@@ -29,7 +29,7 @@
         - listitem:
           - button "Cut the link"
     - paragraph:
-      - text: The talk takes five minutes, and tells you what to say.
+      - text: The talk takes 5 to 20 minutes, and tells you what to say.
       - link "Open the stage":
         - /url: /stage?shop
       - text: on the projector. For phones to join, restart with --room.

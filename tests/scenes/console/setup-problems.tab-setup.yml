@@ -33,7 +33,7 @@
         - listitem:
           - button "Break it again, prepared"
     - paragraph:
-      - text: The talk takes five minutes, and tells you what to say.
+      - text: The talk takes 5 to 20 minutes, and tells you what to say.
       - link "Open the stage":
         - /url: /stage?shop
       - text: on the projector. For phones to join, restart with --room.

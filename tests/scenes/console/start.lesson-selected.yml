@@ -30,7 +30,7 @@
         - listitem:
           - button "Cut the link"
     - paragraph:
-      - text: The talk takes five minutes, and tells you what to say.
+      - text: The talk takes 5 to 20 minutes, and tells you what to say.
       - link "Open the stage":
         - /url: /stage
       - text: on the projector. It shows the QR code for the phones.

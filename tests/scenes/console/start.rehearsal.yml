@@ -26,7 +26,7 @@
         - option "1 min between acts"
       - group: What will happen in the talk
     - paragraph:
-      - text: The talk takes five minutes, and tells you what to say.
+      - text: The talk takes 5 to 20 minutes, and tells you what to say.
       - link "Open the stage":
         - /url: /stage
       - text: on the projector. It shows the QR code for the phones.

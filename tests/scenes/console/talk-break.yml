@@ -3,7 +3,7 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Break, act 2 of 6" [level=2]
-      - timer "Length of the talk": 0:02
+      - timer "Length of the talk": 0:03
       - paragraph: Now I delete the database's pods.
       - paragraph:
         - strong: No pod, no quorum, no database.
@@ -11,6 +11,8 @@
       - heading "No pod, no quorum, no database." [level=2]
       - paragraph: demo-clustera lost all 3 Redis pods. The Service has no endpoint, so the shop fails with 500.
       - group:
+        - button "Back one slide" [disabled]: Back
+        - button "Next slide" [disabled]
         - button "Next act" [disabled]
       - paragraph: Press nothing. Waiting for the pods in demo-clustera to come back.
       - paragraph: "Next: The pods return. In the lab, 500 turns into 504."
@@ -26,7 +28,7 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 2 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveringFirstPod."
+        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 3 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveringFirstPod."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "Replication between demo-clustera and demo-clusterb: paused."
       - group "demo-clustera":
@@ -51,17 +53,17 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 RecoveringFirstPod Valid 40s":
+            - row "demo-clustera 3 7.22.0-28 RecoveringFirstPod Valid 61s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 0/2 Pending 0 2s":
+            - row "demo-clustera-0 0/2 Pending 0 3s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 2 s."
-        - listitem: "Database in demo-clustera: serving for 10 s, then down for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for 40 s, then 500 for 3 s."
+        - listitem: "Database in demo-clustera: serving for 38 s, then down for 3 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -83,12 +85,12 @@
 #   demo-clustera
 #   Shop
 #   500 Error
-#   for 2 s
+#   for 3 s
 #   Service
 #   testdb
 #   no endpoint
 #   Database
-#   down for 2 s
+#   down for 3 s
 #   0 of 3 pods
 #   no quorum
 #   Redis cluster
@@ -117,9 +119,9 @@
 #   200
 #   Database
 #   serving
+#   −2:00
+#   −1:30
 #   −1:00
-#   −0:45
 #   −0:30
-#   −0:15
 #   now
 #   Break

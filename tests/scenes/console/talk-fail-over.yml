@@ -3,7 +3,7 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Fail over, act 4 of 6" [level=2]
-      - timer "Length of the talk": 0:19
+      - timer "Length of the talk": 1:12
       - paragraph:
         - strong: Another cluster has had the data all along.
       - paragraph:
@@ -15,8 +15,10 @@
       - heading "A replica brings the shop back." [level=2]
       - paragraph: "The database in demo-clustera is out, but its shop works: Calico's federated Service has the endpoints of both clusters."
       - group:
+        - button "Back one slide" [disabled]: Back
+        - button "Next slide"
         - button "Next act"
-      - paragraph: Press forward (→) to start Repair.
+      - paragraph: Press forward (→) to show the kept connections.
       - group: The same with kubectl
       - group: Pause, stop, clock and notes
       - group: Questions that audiences ask
@@ -52,16 +54,16 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 57s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 2m10s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 19s":
-            - row "demo-clustera-1 2/2 Running 0 16s":
-            - row "demo-clustera-2 2/2 Running 0 15s":
+            - row "demo-clustera-0 2/2 Running 0 72s":
+            - row "demo-clustera-1 2/2 Running 0 64s":
+            - row "demo-clustera-2 2/2 Running 0 63s":
       - heading "testdb-federated endpoints" [level=3]
       - list:
         - listitem:
@@ -73,8 +75,8 @@
           - code: 10.244.1.2
           - text: Serving
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 7 s, then 504 for 6 s, then 200 for 6 s."
-        - listitem: "Database in demo-clustera: serving for 10 s, then down for 8 s, then silent for 12 s."
+        - listitem: "Shop in demo-clustera: 200 for 40 s, then 500 for 13 s, then 504 for 53 s, then 200 for 6 s."
+        - listitem: "Database in demo-clustera: serving for 38 s, then down for 13 s, then silent for 59 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -128,17 +130,17 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 7 s
-#   504 · 6 s
+#   500 · 13 s
+#   504 · 53 s
 #   200
 #   Database
 #   serving
-#   down · 8 s
-#   silent · 12 s
+#   down
+#   silent · 59 s
+#   −2:00
+#   −1:30
 #   −1:00
-#   −0:45
 #   −0:30
-#   −0:15
 #   now
 #   Break
 #   Fail over

@@ -3,7 +3,7 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Lose one pod" [level=2]
-      - timer "Length of the talk": 0:36
+      - timer "Length of the talk": 2:09
       - paragraph:
         - text: This time I delete only one pod.
         - strong: The others are still a majority
@@ -52,26 +52,26 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 74s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 3m6s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Terminating 0 36s":
-            - row "demo-clustera-1 2/2 Running 0 33s":
-            - row "demo-clustera-2 2/2 Running 0 32s":
+            - row "demo-clustera-0 0/2 Terminating 0 2m8s":
+            - row "demo-clustera-1 2/2 Running 0 2m":
+            - row "demo-clustera-2 2/2 Running 0 119s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 7 s, then 504 for 6 s, then 200 for 21 s, then 500 for 0.2 s, then 200 for 1 s."
-        - listitem: "Database in demo-clustera: serving for 10 s, then down for 8 s, then silent for 12 s, then down for 0.1 s, then serving for 14 s, then down for 0.2 s, then serving for 1 s."
+        - listitem: "Shop in demo-clustera: 500 for 13 s, then 504 for 53 s, then 200 for 1 min 1 s, then 500 for 0.4 s, then 200 for 1 s."
+        - listitem: "Database in demo-clustera: down for 13 s, then silent for 1 min 25 s, then down for 0.1 s, then serving for 28 s, then down for 0.4 s, then serving for 1 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
       - option "demo-clusterb"
     - button "Refresh"
     - iframe
-  - paragraph: 1 has not refreshed
+  - paragraph: 1 attendee sees the shop
   - group:
     - text: Auto-refresh phones
     - combobox "Auto-refresh phones":
@@ -117,13 +117,10 @@
 # drawn:
 #   demo-clustera
 #   Shop
-#   200
-#   500
-#   504
+#   504 · 53 s
 #   200
 #   Database
-#   down
-#   silent
+#   silent · 1 min 25 s
 #   serving
 #   −2:00
 #   −1:30

@@ -3,14 +3,14 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Break it again, prepared" [level=2]
-      - timer "Length of the talk": 0:57
+      - timer "Length of the talk": 2:47
       - paragraph:
         - strong: Prepared, losing all pods cost no downtime.
       - paragraph:
         - text: The database was down again, but the shop was not.
         - strong: A failover is cheap if you prepare it.
       - heading "Prepared, losing all pods cost no downtime." [level=2]
-      - paragraph: "The failover was in place, so another cluster served the shop. Failed requests: 9 of 15 before, 0 of 4 now."
+      - paragraph: "The failover was in place, so another cluster served the shop. Failed requests: 31 of 53 before, 0 of 8 now."
       - group:
         - 'button "Next: Cut the link"'
         - button "Play it again"
@@ -25,14 +25,14 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: 13 s shop downtime, unprepared
+        - listitem: 1 min 6 s shop downtime, unprepared
         - listitem: 0 s shop downtime, prepared
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 7 s, then 504 for 6 s, then 200 for 16 s."
-        - listitem: "Database in demo-clustera: serving for 10 s, then down for 8 s, then silent for 12 s, then down for 0.1 s, then serving for 8 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 13 s, then 504 for 53 s, then 200 for 46 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 13 s, then silent for 1 min 25 s, then down for 0.1 s, then serving for 13 s."
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 14 s."
-        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 7 s, then serving for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 21 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 13 s, then serving for 3 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -52,23 +52,24 @@
 # drawn:
 #   Unprepared: demo-clustera
 #   Shop
-#   200
-#   500 · 7 s
-#   504 · 6 s
+#   500
+#   504 · 53 s
 #   200
 #   Database
-#   serving
-#   down · 8 s
-#   silent · 12 s
+#   down
+#   silent · 1 min 25 s
 #   serving
 #   0:00
-#   0:15
+#   0:30
+#   1:00
+#   1:30
 # drawn:
 #   Prepared: demo-clustera
 #   Shop
 #   200
 #   Database
-#   serving
-#   down · 7 s
+#   down
 #   0:00
-#   0:15
+#   0:30
+#   1:00
+#   1:30

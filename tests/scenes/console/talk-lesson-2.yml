@@ -3,7 +3,7 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Break it again, prepared" [level=2]
-      - timer "Length of the talk": 0:47
+      - timer "Length of the talk": 2:31
       - paragraph:
         - text: Now I set up the failover first, and then I delete all pods again.
         - strong: Keep refreshing.
@@ -13,7 +13,7 @@
         - button "Break it again, prepared …" [disabled]
       - paragraph: Press nothing. The lesson ends by itself.
       - list:
-        - listitem: "demo-clustera: rec RecoveryReset · the operator is at work"
+        - listitem: "demo-clustera: rec RecoveringFirstPod · the operator is at work"
       - group:
         - button "Cancel"
       - group: Connect kubectl
@@ -26,7 +26,7 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 200 OK via testdb-federated, served by the database in demo-clusterb. The Service has 2 endpoints. Database: down for 2 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveryReset."
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb-federated, served by the database in demo-clusterb. The Service has 1 endpoint. Database: down for 3 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveringFirstPod."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "Replication between demo-clustera and demo-clusterb: paused."
       - group "demo-clustera":
@@ -51,26 +51,24 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 RecoveryReset Valid 84s":
+            - row "demo-clustera 3 7.22.0-28 RecoveringFirstPod Valid 3m29s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Terminating 0 12s":
-            - row "demo-clustera-1 2/2 Terminating 0 43s":
-            - row "demo-clustera-2 2/2 Terminating 0 42s":
+            - row "demo-clustera-0 0/2 Pending 0 3s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 7 s, then 504 for 6 s, then 200 for 22 s, then 500 for 0.2 s, then 200 for 12 s."
-        - listitem: "Database in demo-clustera: serving for 10 s, then down for 8 s, then silent for 12 s, then down for 0.1 s, then serving for 15 s, then down for 0.2 s, then serving for 10 s, then down for 2 s."
+        - listitem: "Shop in demo-clustera: 504 for 53 s, then 200 for 1 min 1 s, then 500 for 0.4 s, then 200 for 24 s."
+        - listitem: "Database in demo-clustera: silent for 1 min 25 s, then down for 0.1 s, then serving for 28 s, then down for 0.4 s, then serving for 21 s, then down for 3 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
       - option "demo-clusterb"
     - button "Refresh"
     - iframe
-  - paragraph: 1 has not refreshed
+  - paragraph: 1 attendee sees the shop
   - group:
     - text: Auto-refresh phones
     - combobox "Auto-refresh phones":
@@ -88,13 +86,13 @@
 #   via demo-clusterb
 #   Service
 #   testdb-federated
-#   2 endpoints
+#   1 endpoint
 #   Database
-#   down for 2 s
+#   down for 3 s
 #   0 of 3 pods
 #   no quorum
-#   Redis cluster (rec)
-#   RecoveryReset
+#   Redis cluster
+#   RecoveringFirstPod
 #   B
 #   demo-clusterb
 #   Shop
@@ -106,7 +104,7 @@
 #   serving
 #   3 of 3 pods ready
 #   quorum
-#   Redis cluster (rec)
+#   Redis cluster
 #   Running
 #   Active-
 #   Active
@@ -116,14 +114,12 @@
 # drawn:
 #   demo-clustera
 #   Shop
-#   200
-#   500
-#   504
+#   504 · 53 s
 #   200
 #   200
 #   Database
-#   down
-#   silent
+#   silent · 1 min 25 s
+#   serving
 #   serving
 #   −2:00
 #   −1:30

@@ -3,7 +3,7 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Repair, act 5 of 6" [level=2]
-      - timer "Length of the talk": 0:26
+      - timer "Length of the talk": 1:44
       - paragraph:
         - text: The operator restores the cluster, but
         - strong: the database needs its own recovery
@@ -12,6 +12,8 @@
       - heading "It takes a person to repair the database." [level=2]
       - paragraph: The database in demo-clustera is serving again. Its data was resynced from demo-clusterb.
       - group:
+        - button "Back one slide" [disabled]: Back
+        - button "Next slide" [disabled]
         - button "Next act"
       - paragraph: Press forward (→) for the takeaways. That also resets everything.
       - group: The same with kubectl
@@ -49,19 +51,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 63s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 2m42s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 25s":
-            - row "demo-clustera-1 2/2 Running 0 22s":
-            - row "demo-clustera-2 2/2 Running 0 21s":
+            - row "demo-clustera-0 2/2 Running 0 104s":
+            - row "demo-clustera-1 2/2 Running 0 96s":
+            - row "demo-clustera-2 2/2 Running 0 95s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 7 s, then 504 for 6 s, then 200 for 12 s."
-        - listitem: "Database in demo-clustera: serving for 10 s, then down for 8 s, then silent for 12 s, then down for 0.1 s, then serving for 5 s."
+        - listitem: "Shop in demo-clustera: 200 for 40 s, then 500 for 13 s, then 504 for 53 s, then 200 for 38 s."
+        - listitem: "Database in demo-clustera: serving for 38 s, then down for 13 s, then silent for 1 min 25 s, then down for 0.1 s, then serving for 6 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -113,12 +115,13 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500
-#   504
+#   500 · 13 s
+#   504 · 53 s
 #   200
 #   Database
+#   serving
 #   down
-#   silent
+#   silent · 1 min 25 s
 #   −2:00
 #   −1:30
 #   −1:00

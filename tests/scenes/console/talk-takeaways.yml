@@ -3,7 +3,7 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Takeaways" [level=2]
-      - timer "Length of the talk": 0:31
+      - timer "Length of the talk": 1:55
       - paragraph: Here are three things to take home.
       - paragraph:
         - strong: Ready pods are not a working database.
@@ -11,9 +11,9 @@
         - strong: Every call needs a timeout.
       - paragraph:
         - strong: The replica has to exist before the outage.
-      - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5 s."
+      - paragraph: "A short timeout and a circuit breaker made the error fast: 0.1 ms instead of 5 s."
       - heading "The outage is over." [level=2]
-      - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5 s."
+      - paragraph: "A short timeout and a circuit breaker made the error fast: 0.1 ms instead of 5 s."
       - group:
         - 'button "Next: Lose one pod"'
       - paragraph: Press forward (→) to start Lose one pod.
@@ -29,7 +29,7 @@
       - list:
         - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "Replication between demo-clustera and demo-clusterb: lag 1 ms."
+        - listitem: "Replication between demo-clustera and demo-clusterb: lag 0 ms."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -52,12 +52,12 @@
           - listitem: Every call needs a timeout.
           - listitem: The replica has to exist before the outage.
         - list:
-          - listitem: 13 s shop downtime
-          - listitem: 9 of 15 requests failed
+          - listitem: 1 min 6 s shop downtime
+          - listitem: 31 of 53 requests failed
           - listitem: 0 writes lost
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 7 s, then 504 for 6 s, then 200 for 16 s."
-        - listitem: "Database in demo-clustera: serving for 10 s, then down for 8 s, then silent for 12 s, then down for 0.1 s, then serving for 8 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 13 s, then 504 for 53 s, then 200 for 46 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 13 s, then silent for 1 min 25 s, then down for 0.1 s, then serving for 13 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -104,26 +104,21 @@
 #   Active-
 #   Active
 #   replication
-#   lag 1 ms
+#   lag 0 ms
 # drawn:
 #   demo-clustera
 #   Shop
-#   200
-#   500 · 7 s
-#   504 · 6 s
+#   500 · 13 s
+#   504 · 53 s
 #   200
 #   Database
+#   down
+#   silent · 1 min 25 s
 #   serving
-#   down · 8 s
-#   silent · 12 s
-#   serving
-#   −0:05
 #   0:00
-#   0:05
-#   0:10
-#   0:15
-#   0:20
-#   0:25
+#   0:30
+#   1:00
+#   1:30
 #   Break
 #   Fail over
 #   Repair

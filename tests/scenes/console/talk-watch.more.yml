@@ -4,7 +4,7 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Watch, act 3 of 6" [level=2]
-      - timer "Length of the talk": 0:10
+      - timer "Length of the talk": 0:16
       - paragraph: Every pod is green.
       - paragraph:
         - strong: The pods are back, but the database is not.
@@ -15,8 +15,10 @@
       - heading "The pods are back. The database is not." [level=2]
       - paragraph: "The database in demo-clustera waits for a repair. The Service has an endpoint, but nothing replies: 504."
       - group:
+        - button "Back one slide" [disabled]: Back
+        - button "Next slide"
         - button "Next act"
-      - paragraph: Press forward (→) to start Fail over.
+      - paragraph: Press forward (→) to show the first result.
       - group: The same with kubectl
       - group: Pause, stop, clock and notes
       - group: Questions that audiences ask

@@ -3,7 +3,7 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Watch, act 3 of 6" [level=2]
-      - timer "Length of the talk": 0:10
+      - timer "Length of the talk": 0:16
       - paragraph: Every pod is green.
       - paragraph:
         - strong: The pods are back, but the database is not.
@@ -14,8 +14,10 @@
       - heading "The pods are back. The database is not." [level=2]
       - paragraph: "The database in demo-clustera waits for a repair. The Service has an endpoint, but nothing replies: 504."
       - group:
+        - button "Back one slide" [disabled]: Back
+        - button "Next slide"
         - button "Next act"
-      - paragraph: Press forward (→) to start Fail over.
+      - paragraph: Press forward (→) to show the first result.
       - group: The same with kubectl
       - group: Pause, stop, clock and notes
       - group: Questions that audiences ask
@@ -51,19 +53,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 48s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 74s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 10s":
-            - row "demo-clustera-1 2/2 Running 0 7s":
-            - row "demo-clustera-2 2/2 Running 0 6s":
+            - row "demo-clustera-0 2/2 Running 0 16s":
+            - row "demo-clustera-1 2/2 Running 0 8s":
+            - row "demo-clustera-2 2/2 Running 0 7s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 7 s, then 504 for 3 s."
-        - listitem: "Database in demo-clustera: serving for 10 s, then down for 8 s, then silent for 3 s."
+        - listitem: "Shop in demo-clustera: 200 for 40 s, then 500 for 13 s, then 504 for 3 s."
+        - listitem: "Database in demo-clustera: serving for 38 s, then down for 13 s, then silent for 3 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -117,14 +119,13 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 7 s
-#   504
+#   500 · 13 s
 #   Database
 #   serving
-#   down · 8 s
+#   down
+#   −2:00
+#   −1:30
 #   −1:00
-#   −0:45
 #   −0:30
-#   −0:15
 #   now
 #   Break

@@ -20,7 +20,8 @@
         - listitem:
           - button "✓ Watch"
         - listitem:
-          - button "✓ Fail over"
+          - button "✓ Fail over" [expanded]
+          - paragraph: Your team is here.
         - listitem:
           - button "Repair" [expanded]
           - heading "Recover the database, and send the shop back to it." [level=2]
@@ -64,16 +65,16 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 2m56s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 65s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 90s":
-            - row "demo-clustera-1 2/2 Running 0 87s":
-            - row "demo-clustera-2 2/2 Running 0 85s":
+            - row "demo-clustera-0 2/2 Running 0 32s":
+            - row "demo-clustera-1 2/2 Running 0 30s":
+            - row "demo-clustera-2 2/2 Running 0 29s":
       - heading "testdb-federated endpoints" [level=3]
       - list:
         - listitem:
@@ -85,8 +86,8 @@
           - code: 10.244.1.2
           - text: Serving
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 25 s, then 500 for 15 s, then 504 for 1 min 15 s, then 200 for 4 s."
-        - listitem: "Database in demo-clustera: serving for at least 27 s, then down for 14 s, then silent for 1 min 18 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 29 s, then 500 for 8 s, then 504 for 22 s, then 200 for 2 s."
+        - listitem: "Database in demo-clustera: serving for at least 29 s, then down for 8 s, then silent for 24 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -130,12 +131,11 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 15 s
-#   504 · 1 min 15 s
+#   500
+#   504 · 22 s
 #   Database
 #   serving
-#   down
-#   silent · 1 min 18 s
+#   silent · 24 s
 #   −2:00
 #   −1:30
 #   −1:00

@@ -23,7 +23,7 @@
         - listitem:
           - button "✓ Fail over" [expanded]
         - listitem:
-          - button "Repair" [expanded]
+          - button "Repair"
         - listitem:
           - button "Clean up"
         - listitem:
@@ -31,7 +31,7 @@
         - listitem:
           - button "Second drill"
       - heading "Now try ten plain clients." [level=2]
-      - paragraph: Each pod of this Job connects to testdb-federated once, and sends PING. With a reply it is Completed, and without one it stays Running. Count them.
+      - paragraph: Each pod of this Job connects to testdb-federated once, and sends PING. With a reply it is Completed, and without one it stays Running. List them again until all ten have started, and count them.
       - paragraph: "Some got a reply: a connection goes to any of the Service's 2 ready endpoints, and only 1 replied."
       - group "The commands":
         - code: "echo 'apiVersion: batch/v1"

@@ -22,7 +22,7 @@
         - listitem:
           - button "✓ Fail over" [expanded]
           - heading "Now try ten plain clients." [level=2]
-          - paragraph: Each pod of this Job connects to testdb-federated once, and sends PING. With a reply it is Completed, and without one it stays Running. Count them.
+          - paragraph: Each pod of this Job connects to testdb-federated once, and sends PING. With a reply it is Completed, and without one it stays Running. List them again until all ten have started, and count them.
           - paragraph: "Some got a reply: a connection goes to any of the Service's 2 ready endpoints, and only 1 replied."
           - group "The commands":
             - code: "echo 'apiVersion: batch/v1"
@@ -41,8 +41,7 @@
           - 'button "Go on: why the shop does not hang"'
           - status
         - listitem:
-          - button "Repair" [expanded]
-          - paragraph: This comes next.
+          - button "Repair"
         - listitem:
           - button "Clean up"
         - listitem:
@@ -75,16 +74,16 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 2m56s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 65s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 90s":
-            - row "demo-clustera-1 2/2 Running 0 87s":
-            - row "demo-clustera-2 2/2 Running 0 85s":
+            - row "demo-clustera-0 2/2 Running 0 32s":
+            - row "demo-clustera-1 2/2 Running 0 30s":
+            - row "demo-clustera-2 2/2 Running 0 29s":
       - heading "testdb-federated endpoints" [level=3]
       - list:
         - listitem:
@@ -96,8 +95,8 @@
           - code: 10.244.1.2
           - text: Serving
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 25 s, then 500 for 15 s, then 504 for 1 min 15 s, then 200 for 4 s."
-        - listitem: "Database in demo-clustera: serving for at least 27 s, then down for 14 s, then silent for 1 min 18 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 29 s, then 500 for 8 s, then 504 for 22 s, then 200 for 2 s."
+        - listitem: "Database in demo-clustera: serving for at least 29 s, then down for 8 s, then silent for 24 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -141,12 +140,11 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 15 s
-#   504 · 1 min 15 s
+#   500
+#   504 · 22 s
 #   Database
 #   serving
-#   down
-#   silent · 1 min 18 s
+#   silent · 24 s
 #   −2:00
 #   −1:30
 #   −1:00

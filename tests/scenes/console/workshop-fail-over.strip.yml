@@ -36,10 +36,10 @@
       - code: kubectl exec demo-clustera-0 -- rladmin status databases
       - button "Copy the command that asks the database": Copy
       - status
-      - group "Predict. Next, one Service gets both databases. Which new connections get a reply?":
+      - group "Predict. One Service gets both databases. Which new connections get a reply?":
         - paragraph:
           - strong: Predict.
-          - text: Next, one Service gets both databases. Which new connections get a reply?
+          - text: One Service gets both databases. Which new connections get a reply?
         - button "all"
         - button "some"
         - button "none"
@@ -73,7 +73,7 @@
 #   demo-clustera
 #   Shop
 #   504 Timeout
-#   for 5 s
+#   for 2 s
 #   Service
 #   testdb
 #   1 endpoint

@@ -37,11 +37,14 @@
       - status
     - list "Your results":
       - listitem:
-        - 'link "Your outage: 1:30 of downtime"':
-          - /url: /report/20270108-074011-demo-clustera
+        - 'link "Your outage: 0:30 of downtime"':
+          - /url: /report/20270108-143442-demo-clustera
       - listitem:
-        - 'link "A busy day: given up after 0:01"':
-          - /url: /drill?debrief=69f254f82733
+        - link "Takeaways to keep":
+          - /url: /takeaways
+      - listitem:
+        - 'link "A busy day: given up after 0:00"':
+          - /url: /drill?debrief=0e602e744126
     - button "Connect kubectl"
     - group:
       - button "Start over"
@@ -51,7 +54,7 @@
       - list:
         - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "Replication between demo-clustera and demo-clusterb: lag 61 ms."
+        - listitem: "Replication between demo-clustera and demo-clusterb: active."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -63,8 +66,8 @@
           - text: Shop
         - group
       - list:
-        - listitem: "Shop in demo-clusterb: 200 for at least 5 s, then 500 for 2 s, then 200 for 2 s."
-        - listitem: "Database in demo-clusterb: serving for at least 5 s, then down for 2 s, then serving for 1 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 29 s, then 500 for 8 s, then 504 for 22 s, then 200 for 22 s, then 500 for 0.8 s, then 200 for 4 s."
+        - listitem: "Database in demo-clustera: serving for at least 29 s, then down for 8 s, then silent for 35 s, then serving for 9 s, then down for 1 s, then serving for 4 s."
 # drawn:
 #   A
 #   demo-clustera
@@ -95,16 +98,23 @@
 #   Active-
 #   Active
 #   replication
-#   lag 61 ms
+#   active
 # drawn:
-#   demo-clusterb
+#   demo-clustera
 #   Shop
 #   200
-#   500 · 2 s
+#   500
+#   504 · 22 s
 #   200
 #   Database
 #   serving
-#   down · 2 s
-#   serving
-#   −0:05
-#   0:00
+#   down
+#   silent · 35 s
+#   −2:00
+#   −1:30
+#   −1:00
+#   −0:30
+#   now
+#   Break
+#   Fail over
+#   Reset

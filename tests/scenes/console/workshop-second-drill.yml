@@ -36,11 +36,14 @@
           - status
     - list "Your results":
       - listitem:
-        - 'link "Your outage: 1:30 of downtime"':
-          - /url: /report/20270108-074011-demo-clustera
+        - 'link "Your outage: 0:30 of downtime"':
+          - /url: /report/20270108-143442-demo-clustera
       - listitem:
-        - 'link "A busy day: given up after 0:01"':
-          - /url: /drill?debrief=69f254f82733
+        - link "Takeaways to keep":
+          - /url: /takeaways
+      - listitem:
+        - 'link "A busy day: given up after 0:00"':
+          - /url: /drill?debrief=0e602e744126
     - button "Connect kubectl"
     - group:
       - button "Start over"
@@ -50,7 +53,7 @@
       - list:
         - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "Replication between demo-clustera and demo-clusterb: lag 61 ms."
+        - listitem: "Replication between demo-clustera and demo-clusterb: active."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -61,25 +64,25 @@
           - /url: /sites/demo-clusterb
           - text: Shop
         - group
-      - paragraph: "$ kubectl get rec # the Redis Enterprise cluster in demo-clusterb"
+      - paragraph: "$ kubectl get rec # the Redis Enterprise cluster in demo-clustera"
       - region "The rec of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clusterb 3 7.22.0-28 Running Valid 3m53s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 89s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clusterb-0 2/2 Running 0 3m53s":
-            - row "demo-clusterb-1 2/2 Running 0 3m53s":
-            - row "demo-clusterb-2 2/2 Running 0 3m53s":
+            - row "demo-clustera-0 2/2 Running 0 56s":
+            - row "demo-clustera-1 2/2 Running 0 54s":
+            - row "demo-clustera-2 2/2 Running 0 53s":
       - list:
-        - listitem: "Shop in demo-clusterb: 200 for at least 5 s, then 500 for 2 s, then 200 for 2 s."
-        - listitem: "Database in demo-clusterb: serving for at least 5 s, then down for 2 s, then serving for 1 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 29 s, then 500 for 8 s, then 504 for 22 s, then 200 for 22 s, then 500 for 0.8 s, then 200 for 4 s."
+        - listitem: "Database in demo-clustera: serving for at least 29 s, then down for 8 s, then silent for 35 s, then serving for 9 s, then down for 1 s, then serving for 4 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -116,16 +119,22 @@
 #   Active-
 #   Active
 #   replication
-#   lag 61 ms
+#   active
 # drawn:
-#   demo-clusterb
+#   demo-clustera
 #   Shop
 #   200
-#   500 · 2 s
+#   500
+#   504 · 22 s
 #   200
 #   Database
 #   serving
-#   down · 2 s
-#   serving
-#   −0:05
-#   0:00
+#   silent · 35 s
+#   −2:00
+#   −1:30
+#   −1:00
+#   −0:30
+#   now
+#   Break
+#   Fail over
+#   Reset

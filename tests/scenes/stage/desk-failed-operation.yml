@@ -32,7 +32,7 @@
 #   down for 10 s
 #   0 of 3 Redis pods ready
 #   no quorum (needs 2)
-#   Redis cluster (rec)
+#   Cluster starts one pod
 #   RecoveringFirstPod
 #   B
 #   demo-clusterb

@@ -8,19 +8,11 @@
   - list:
     - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-    - listitem: "Replication between demo-clustera and demo-clusterb: lag 3 ms."
+    - listitem: "Replication between demo-clustera and demo-clusterb: lag 1 ms."
 - region "History and attendees":
-  - region "Prediction":
-    - heading "Predict. We delete all database pods. Once they are back and ready, the shop…" [level=2]:
-      - strong: Predict.
-      - text: We delete all database pods. Once they are back and ready, the shop…
-    - list:
-      - listitem: works
-      - listitem: is refused
-      - listitem: times out
-    - paragraph:
-      - text: Tap on your phone.
-      - strong
+  - list:
+    - listitem: "Shop in demo-clustera: 200 for 26 s."
+    - listitem: "Database in demo-clustera: serving for 24 s."
   - paragraph: 1 attendee sees the shop
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
@@ -57,4 +49,15 @@
 #   Active-
 #   Active
 #   replication
-#   lag 3 ms
+#   lag 1 ms
+# drawn:
+#   demo-clustera
+#   Shop
+#   200
+#   Database
+#   serving
+#   −1:00
+#   −0:45
+#   −0:30
+#   −0:15
+#   now

@@ -10,9 +10,9 @@
     - listitem: "Replication between demo-clustera and demo-clusterb: paused."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 7 s, then 504 for 6 s, then 200 for 21 s, then 500 for 0.2 s, then 200 for 1 s."
-    - listitem: "Database in demo-clustera: serving for 10 s, then down for 8 s, then silent for 12 s, then down for 0.1 s, then serving for 14 s, then down for 0.2 s, then serving for 1 s."
-  - paragraph: 1 has not refreshed
+    - listitem: "Shop in demo-clustera: 500 for 13 s, then 504 for 53 s, then 200 for 1 min 1 s, then 500 for 0.4 s, then 200 for 1 s."
+    - listitem: "Database in demo-clustera: down for 13 s, then silent for 1 min 25 s, then down for 0.1 s, then serving for 28 s, then down for 0.4 s, then serving for 1 s."
+  - paragraph: 1 attendee sees the shop
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
       - img "QR code of the shop's address"
@@ -54,8 +54,11 @@
 # drawn:
 #   demo-clustera
 #   Shop
+#   504 · 53 s
 #   200
 #   Database
+#   silent · 1 min 25 s
+#   serving
 #   −2:00
 #   −1:00
 #   now

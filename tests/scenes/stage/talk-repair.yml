@@ -11,8 +11,8 @@
     - listitem: "Replication between demo-clustera and demo-clusterb: resynced."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 7 s, then 504 for 6 s, then 200 for 12 s."
-    - listitem: "Database in demo-clustera: serving for 10 s, then down for 8 s, then silent for 12 s, then down for 0.1 s, then serving for 5 s."
+    - listitem: "Shop in demo-clustera: 200 for 40 s, then 500 for 13 s, then 504 for 53 s, then 200 for 38 s."
+    - listitem: "Database in demo-clustera: serving for 38 s, then down for 13 s, then silent for 1 min 25 s, then down for 0.1 s, then serving for 6 s."
   - paragraph: 1 attendee sees the shop
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
@@ -54,7 +54,11 @@
 #   demo-clustera
 #   Shop
 #   200
+#   500
+#   504 · 53 s
+#   200
 #   Database
+#   silent · 1 min 25 s
 #   −2:00
 #   −1:00
 #   now

@@ -8,32 +8,32 @@
     - listitem: Every call needs a timeout.
     - listitem: The replica has to exist before the outage.
   - list:
-    - listitem: 13 s shop downtime in demo-clustera
-    - listitem: 9 of 15 requests failed
+    - listitem: 1 min 6 s shop downtime in demo-clustera
+    - listitem: 31 of 53 requests failed
     - listitem: 0 writes lost
   - list:
-    - listitem: "Shop in demo-clustera: 200 for 11 s, then 500 for 7 s, then 504 for 6 s, then 200 for 16 s."
-    - listitem: "Database in demo-clustera: serving for 10 s, then down for 8 s, then silent for 12 s, then down for 0.1 s, then serving for 8 s."
+    - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 13 s, then 504 for 53 s, then 200 for 46 s."
+    - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 13 s, then silent for 1 min 25 s, then down for 0.1 s, then serving for 13 s."
 - contentinfo:
   - strong: "Next: Lose one pod →"
 # drawn:
 #   Shop
 #   200
-#   500 · 7 s
-#   504 · 6 s
+#   500 · 13 s
+#   504 · 53 s
 #   200
 #   Database
+#   down · 13 s
+#   silent · 1 min 25 s
 #   serving
-#   down · 8 s
-#   silent · 12 s
-#   serving
-#   −0:05
 #   0:00
-#   0:05
-#   0:10
 #   0:15
-#   0:20
-#   0:25
+#   0:30
+#   0:45
+#   1:00
+#   1:15
+#   1:30
+#   1:45
 #   Break
 #   Fail over
 #   Repair

@@ -61,19 +61,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 103s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 43s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 17s":
-            - row "demo-clustera-1 2/2 Running 0 14s":
-            - row "demo-clustera-2 2/2 Running 0 12s":
+            - row "demo-clustera-0 2/2 Running 0 10s":
+            - row "demo-clustera-1 2/2 Running 0 8s":
+            - row "demo-clustera-2 2/2 Running 0 7s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 1 min 15 s, then 500 for 15 s, then 504 for 6 s."
-        - listitem: "Database in demo-clustera: serving for at least 1 min 16 s, then down for 14 s, then silent for 5 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 29 s, then 500 for 8 s, then 504 for 2 s."
+        - listitem: "Database in demo-clustera: serving for at least 29 s, then down for 8 s, then silent for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -85,7 +85,7 @@
 #   demo-clustera
 #   Shop
 #   504 Timeout
-#   for 5 s
+#   for 2 s
 #   Service
 #   testdb
 #   1 endpoint
@@ -117,13 +117,13 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 15 s
+#   500 · 8 s
 #   Database
 #   serving
-#   down
-#   −2:00
-#   −1:30
+#   down · 8 s
 #   −1:00
+#   −0:45
 #   −0:30
+#   −0:15
 #   now
 #   Break

@@ -1,0 +1,53 @@
+# header: as in console/start
+#   without - tab "Overview" [selected]
+#   with - tab "Overview"
+#   with - tab "Slide" [selected]
+- main:
+  - region "Guide":
+    - group "The guide's text":
+      - heading "Watch, slide 4 of 4" [level=2]
+      - timer "Length of the talk": 1:00
+      - paragraph:
+        - strong: Predict, on your phone.
+      - paragraph: "Next, I put both databases behind one Service: the broken one, and the one that works."
+      - paragraph: Do all new connections get a reply, some, or none?
+      - heading "The pods are back. The database is not." [level=2]
+      - paragraph: "The database in demo-clustera waits for a repair. The Service has an endpoint, but nothing replies: 504."
+      - group:
+        - button "Back one slide": Back
+        - button "Next slide" [disabled]
+        - button "Next act"
+      - paragraph: Press forward (→) to start Fail over.
+      - paragraph: 1 has answered
+      - group: The same with kubectl
+      - group: Pause, stop, clock and notes
+      - group: Questions that audiences ask
+    - button "Other failures…"
+    - group:
+      - button "Start over"
+    - paragraph: Watch, slide 4 of 4. The pods are back. The database is not.
+  - region "Live state":
+    - tabpanel "Slide":
+      - paragraph: Predict, on your phone
+      - heading "One Service gets both databases. Which new connections get a reply?" [level=2]
+      - list:
+        - listitem: all
+        - listitem: some
+        - listitem: none
+      - paragraph: 1 has answered
+  - region "The shop's page":
+    - combobox "The shop of":
+      - option "demo-clustera" [selected]
+      - option "demo-clusterb"
+    - button "Refresh"
+    - iframe
+  - paragraph: 1 attendee sees 504
+  - group:
+    - text: Auto-refresh phones
+    - combobox "Auto-refresh phones":
+      - option "off"
+      - option "every second"
+      - option "every 2 s" [selected]
+      - option "every 5 s"
+      - option "every 10 s"
+      - option "every 30 s"

@@ -1,0 +1,53 @@
+# header: as in console/start
+#   without - tab "Overview" [selected]
+#   with - tab "Overview"
+#   with - tab "Slide" [selected]
+- main:
+  - region "Guide":
+    - group "The guide's text":
+      - heading "Healthy, slide 1 of 1" [level=2]
+      - timer "Length of the talk": 0:00
+      - paragraph:
+        - strong: Predict, on your phone.
+      - paragraph: I delete all database pods, and Kubernetes brings them back.
+      - paragraph: Once they are all ready again, does the shop work, is it refused, or does it time out?
+      - heading "The shop depends on its database." [level=2]
+      - paragraph: Every page view reads and writes the Redis database in the shop's own cluster.
+      - group:
+        - button "Back one slide": Back
+        - button "Next slide" [disabled]
+        - button "Next act"
+      - paragraph: Press forward (→) to start Break.
+      - paragraph: 1 has answered
+      - group: The same with kubectl
+      - group: Pause, stop, clock and notes
+      - group: Questions that audiences ask
+    - button "Other failures…"
+    - group:
+      - button "Start over"
+    - paragraph: Healthy, slide 1 of 1. The shop depends on its database.
+  - region "Live state":
+    - tabpanel "Slide":
+      - paragraph: Predict, on your phone
+      - heading "We delete all database pods. Once they are back and ready, the shop…" [level=2]
+      - list:
+        - listitem: works
+        - listitem: is refused
+        - listitem: times out
+      - paragraph: 1 has answered
+  - region "The shop's page":
+    - combobox "The shop of":
+      - option "demo-clustera" [selected]
+      - option "demo-clusterb"
+    - button "Refresh"
+    - iframe
+  - paragraph: 1 attendee sees the shop
+  - group:
+    - text: Auto-refresh phones
+    - combobox "Auto-refresh phones":
+      - option "off"
+      - option "every second"
+      - option "every 2 s" [selected]
+      - option "every 5 s"
+      - option "every 10 s"
+      - option "every 30 s"

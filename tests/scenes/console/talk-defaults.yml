@@ -1,0 +1,53 @@
+# header: as in console/start
+#   without - tab "Overview" [selected]
+#   with - tab "Overview"
+#   with - tab "Slide" [selected]
+- main:
+  - region "Guide":
+    - group "The guide's text":
+      - heading "Watch, slide 2 of 4" [level=2]
+      - timer "Length of the talk": 0:44
+      - paragraph:
+        - text: The shop fails fast because it was built to. Here is
+        - strong: the same client as it comes
+        - text: .
+      - paragraph: Your phone is sending this call now. Watch its stopwatch.
+      - paragraph: Every page of your application would hang that long.
+      - heading "The pods are back. The database is not." [level=2]
+      - paragraph: "The database in demo-clustera waits for a repair. The Service has an endpoint, but nothing replies: 504."
+      - group:
+        - button "Back one slide": Back
+        - button "Next slide"
+        - button "Next act"
+      - paragraph: Press forward (→) to show the timeout.
+      - group: The same with kubectl
+      - group: Pause, stop, clock and notes
+      - group: Questions that audiences ask
+    - button "Other failures…"
+    - group:
+      - button "Start over"
+    - paragraph: Watch, slide 2 of 4. The pods are back. The database is not.
+  - region "Live state":
+    - tabpanel "Slide":
+      - heading "With the defaults, your phone waits 6 s for an error." [level=2]
+      - paragraph: Each phone reads from the database, through StackExchange.Redis with its default settings.
+      - mark: await database.StringGetAsync(Key);
+      - list:
+        - listitem: library's defaults 6 s
+      - paragraph: The database is silent, so the request fails. A page that made this call would hang just as long.
+  - region "The shop's page":
+    - combobox "The shop of":
+      - option "demo-clustera" [selected]
+      - option "demo-clusterb"
+    - button "Refresh"
+    - iframe
+  - paragraph: 1 attendee sees 504
+  - group:
+    - text: Auto-refresh phones
+    - combobox "Auto-refresh phones":
+      - option "off"
+      - option "every second"
+      - option "every 2 s" [selected]
+      - option "every 5 s"
+      - option "every 10 s"
+      - option "every 30 s"

@@ -1,0 +1,57 @@
+# header: as in console/start
+#   without - tab "Overview" [selected]
+#   with - tab "Overview"
+#   with - tab "Slide" [selected]
+- main:
+  - region "Guide":
+    - group "The guide's text":
+      - heading "Fail over, slide 3 of 3" [level=2]
+      - timer "Length of the talk": 1:33
+      - paragraph:
+        - text: I add
+        - strong: "one more line: hedging"
+        - text: . After a short silence, the request also goes over another connection, and the first reply wins.
+      - paragraph:
+        - text: Everybody gets a reply.
+        - strong: That is how the shop survived.
+      - paragraph: Hedge only what is safe to run twice.
+      - heading "A replica brings the shop back." [level=2]
+      - paragraph: "The database in demo-clustera is out, but its shop works: Calico's federated Service has the endpoints of both clusters."
+      - group:
+        - button "Back one slide": Back
+        - button "Next slide" [disabled]
+        - button "Next act"
+      - paragraph: Press forward (→) to start Repair.
+      - group: The same with kubectl
+      - group: Pause, stop, clock and notes
+      - group: Questions that audiences ask
+    - button "Other failures…"
+    - group:
+      - button "Start over"
+    - paragraph: Fail over, slide 3 of 3. A replica brings the shop back.
+  - region "Live state":
+    - tabpanel "Slide":
+      - heading "With hedging, the only phone gets a reply." [level=2]
+      - paragraph: After 0.2 s without a reply, the request also goes over the next connection.
+      - text: var delay = TimeSpan.FromMilliseconds(200); var pipeline = new ResiliencePipelineBuilder<RedisValue>() .AddTimeout(TimeSpan.FromSeconds(1))
+      - mark: ".AddHedging(new() { Delay = delay, MaxHedgedAttempts = 3 })"
+      - text: .Build();
+      - list:
+        - listitem: 1 reply within 202 ms
+      - paragraph: The shop's own client hedges too. That is how it survives a Service with one silent database.
+  - region "The shop's page":
+    - combobox "The shop of":
+      - option "demo-clustera" [selected]
+      - option "demo-clusterb"
+    - button "Refresh"
+    - iframe
+  - paragraph: 1 attendee sees the shop
+  - group:
+    - text: Auto-refresh phones
+    - combobox "Auto-refresh phones":
+      - option "off"
+      - option "every second"
+      - option "every 2 s" [selected]
+      - option "every 5 s"
+      - option "every 10 s"
+      - option "every 30 s"

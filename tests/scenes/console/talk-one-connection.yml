@@ -1,0 +1,54 @@
+# header: as in console/start
+#   without - tab "Overview" [selected]
+#   with - tab "Overview"
+#   with - tab "Slide" [selected]
+- main:
+  - region "Guide":
+    - group "The guide's text":
+      - heading "Fail over, slide 1 of 3" [level=2]
+      - timer "Length of the talk": 1:23
+      - paragraph: The shop is back, but a simpler client may not be.
+      - paragraph:
+        - text: A Service chooses an endpoint
+        - strong: for each connection, and not for each request
+        - text: .
+      - paragraph: Each phone keeps one connection. Compare with your neighbour.
+      - paragraph: Asking again does not help.
+      - heading "A replica brings the shop back." [level=2]
+      - paragraph: "The database in demo-clustera is out, but its shop works: Calico's federated Service has the endpoints of both clusters."
+      - group:
+        - button "Back one slide": Back
+        - button "Next slide"
+        - button "Next act"
+      - paragraph: Press forward (→) to show the second result.
+      - group: The same with kubectl
+      - group: Pause, stop, clock and notes
+      - group: Questions that audiences ask
+    - button "Other failures…"
+    - group:
+      - button "Start over"
+    - paragraph: Fail over, slide 1 of 3. A replica brings the shop back.
+  - region "Live state":
+    - tabpanel "Slide":
+      - heading "The only phone gets no reply." [level=2]
+      - paragraph: The Service chooses one of its databases for each connection. Each phone keeps its connection.
+      - mark: var database = await connections[phone].WaitAsync(token);
+      - text: await database.StringGetAsync(Key).WaitAsync(token);
+      - list:
+        - listitem: 1 error after 1 s
+  - region "The shop's page":
+    - combobox "The shop of":
+      - option "demo-clustera" [selected]
+      - option "demo-clusterb"
+    - button "Refresh"
+    - iframe
+  - paragraph: 1 attendee sees the shop
+  - group:
+    - text: Auto-refresh phones
+    - combobox "Auto-refresh phones":
+      - option "off"
+      - option "every second"
+      - option "every 2 s" [selected]
+      - option "every 5 s"
+      - option "every 10 s"
+      - option "every 30 s"

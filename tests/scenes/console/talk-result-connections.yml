@@ -1,0 +1,52 @@
+# header: as in console/start
+#   without - tab "Overview" [selected]
+#   with - tab "Overview"
+#   with - tab "Slide" [selected]
+- main:
+  - region "Guide":
+    - group "The guide's text":
+      - heading "Fail over, slide 2 of 3" [level=2]
+      - timer "Length of the talk": 1:27
+      - paragraph: "Some got a reply: a connection goes to any of the Service's 2 ready endpoints, and only 1 replied."
+      - paragraph:
+        - strong: 1 of 1 predicted that.
+      - paragraph: Kubernetes keeps an endpoint as long as its pod is ready.
+      - heading "A replica brings the shop back." [level=2]
+      - paragraph: "The database in demo-clustera is out, but its shop works: Calico's federated Service has the endpoints of both clusters."
+      - group:
+        - button "Back one slide": Back
+        - button "Next slide"
+        - button "Next act"
+      - paragraph: Press forward (→) to show hedging.
+      - group: The same with kubectl
+      - group: Pause, stop, clock and notes
+      - group: Questions that audiences ask
+    - button "Other failures…"
+    - group:
+      - button "Start over"
+    - paragraph: Fail over, slide 2 of 3. A replica brings the shop back.
+  - region "Live state":
+    - tabpanel "Slide":
+      - paragraph: One Service gets both databases. Which new connections get a reply?
+      - 'heading "Some got a reply: a connection goes to any of the Service''s 2 ready endpoints, and only 1 replied." [level=2]'
+      - list:
+        - listitem: all 0
+        - listitem: ✓ some 1
+        - listitem: none 0
+      - paragraph: 1 of 1 predicted that
+  - region "The shop's page":
+    - combobox "The shop of":
+      - option "demo-clustera" [selected]
+      - option "demo-clusterb"
+    - button "Refresh"
+    - iframe
+  - paragraph: 1 attendee sees the shop
+  - group:
+    - text: Auto-refresh phones
+    - combobox "Auto-refresh phones":
+      - option "off"
+      - option "every second"
+      - option "every 2 s" [selected]
+      - option "every 5 s"
+      - option "every 10 s"
+      - option "every 30 s"

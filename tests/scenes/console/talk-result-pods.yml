@@ -1,0 +1,52 @@
+# header: as in console/start
+#   without - tab "Overview" [selected]
+#   with - tab "Overview"
+#   with - tab "Slide" [selected]
+- main:
+  - region "Guide":
+    - group "The guide's text":
+      - heading "Watch, slide 1 of 4" [level=2]
+      - timer "Length of the talk": 0:30
+      - paragraph: "The shop timed out: all 3 pods were ready, but the database did not reply."
+      - paragraph:
+        - strong: 0 of 1 predicted that.
+      - paragraph: Ready only means that a pod passes its probe. It says nothing about the database in it.
+      - heading "The pods are back. The database is not." [level=2]
+      - paragraph: "The database in demo-clustera waits for a repair. The Service has an endpoint, but nothing replies: 504."
+      - group:
+        - button "Back one slide": Back
+        - button "Next slide"
+        - button "Next act"
+      - paragraph: Press forward (→) to show the library's defaults.
+      - group: The same with kubectl
+      - group: Pause, stop, clock and notes
+      - group: Questions that audiences ask
+    - button "Other failures…"
+    - group:
+      - button "Start over"
+    - paragraph: Watch, slide 1 of 4. The pods are back. The database is not.
+  - region "Live state":
+    - tabpanel "Slide":
+      - paragraph: We delete all database pods. Once they are back and ready, the shop…
+      - 'heading "The shop timed out: all 3 pods were ready, but the database did not reply." [level=2]'
+      - list:
+        - listitem: works 1
+        - listitem: is refused 0
+        - listitem: ✓ times out 0
+      - paragraph: 0 of 1 predicted that
+  - region "The shop's page":
+    - combobox "The shop of":
+      - option "demo-clustera" [selected]
+      - option "demo-clusterb"
+    - button "Refresh"
+    - iframe
+  - paragraph: 1 attendee sees 504
+  - group:
+    - text: Auto-refresh phones
+    - combobox "Auto-refresh phones":
+      - option "off"
+      - option "every second"
+      - option "every 2 s" [selected]
+      - option "every 5 s"
+      - option "every 10 s"
+      - option "every 30 s"

@@ -1,0 +1,57 @@
+# header: as in console/start
+#   without - tab "Overview" [selected]
+#   with - tab "Overview"
+#   with - tab "Slide" [selected]
+- main:
+  - region "Guide":
+    - group "The guide's text":
+      - heading "Watch, slide 3 of 4" [level=2]
+      - timer "Length of the talk": 0:53
+      - paragraph:
+        - text: I add
+        - strong: "one line: a timeout"
+        - text: of one second.
+      - paragraph: It does not bring the database back. But now you decide how long a user waits, and you have time for something else.
+      - paragraph:
+        - strong: Every call needs a timeout.
+      - heading "The pods are back. The database is not." [level=2]
+      - paragraph: "The database in demo-clustera waits for a repair. The Service has an endpoint, but nothing replies: 504."
+      - group:
+        - button "Back one slide": Back
+        - button "Next slide"
+        - button "Next act"
+      - paragraph: Press forward (→) to show the second question.
+      - group: The same with kubectl
+      - group: Pause, stop, clock and notes
+      - group: Questions that audiences ask
+    - button "Other failures…"
+    - group:
+      - button "Start over"
+    - paragraph: Watch, slide 3 of 4. The pods are back. The database is not.
+  - region "Live state":
+    - tabpanel "Slide":
+      - heading "With a timeout, your phone waits 1 s for an error." [level=2]
+      - text: var pipeline = new ResiliencePipelineBuilder()
+      - mark: .AddTimeout(TimeSpan.FromSeconds(1))
+      - text: .Build(); await pipeline.ExecuteAsync(async token => await database.StringGetAsync(Key).WaitAsync(token));
+      - list:
+        - listitem: library's defaults 5 s
+        - listitem: with a timeout 1 s
+        - listitem: the shop's breaker 0.1 ms
+      - paragraph: The database is silent, so the request fails. It only fails sooner.
+  - region "The shop's page":
+    - combobox "The shop of":
+      - option "demo-clustera" [selected]
+      - option "demo-clusterb"
+    - button "Refresh"
+    - iframe
+  - paragraph: 1 attendee sees 504
+  - group:
+    - text: Auto-refresh phones
+    - combobox "Auto-refresh phones":
+      - option "off"
+      - option "every second"
+      - option "every 2 s" [selected]
+      - option "every 5 s"
+      - option "every 10 s"
+      - option "every 30 s"

@@ -1,0 +1,14 @@
+- main:
+  - paragraph: Predict, on your phone
+  - heading "One Service gets both databases. Which new connections get a reply?" [level=1]
+  - list:
+    - listitem: all
+    - listitem: some
+    - listitem: none
+  - paragraph: 1 has answered
+- region "History and attendees":
+  - figure "Open the shop shop.example.com":
+    - button "QR code of the shop's address":
+      - img "QR code of the shop's address"
+    - strong: Open the shop
+    - code: shop.example.com

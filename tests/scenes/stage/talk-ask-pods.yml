@@ -1,0 +1,14 @@
+- main:
+  - paragraph: Predict, on your phone
+  - heading "We delete all database pods. Once they are back and ready, the shop…" [level=1]
+  - list:
+    - listitem: works
+    - listitem: is refused
+    - listitem: times out
+  - paragraph: 1 has answered
+- region "History and attendees":
+  - figure "Open the shop shop.example.com":
+    - button "QR code of the shop's address":
+      - img "QR code of the shop's address"
+    - strong: Open the shop
+    - code: shop.example.com

@@ -1,0 +1,9 @@
+- main:
+  - heading "With hedging, the only phone gets a reply." [level=1]
+  - paragraph: After 0.2 s without a reply, the request also goes over the next connection.
+  - text: var delay = TimeSpan.FromMilliseconds(200); var pipeline = new ResiliencePipelineBuilder<RedisValue>() .AddTimeout(TimeSpan.FromSeconds(1))
+  - mark: ".AddHedging(new() { Delay = delay, MaxHedgedAttempts = 3 })"
+  - text: .Build();
+  - list:
+    - listitem: 1 reply within 204 ms
+  - paragraph: The shop's own client hedges too. That is how it survives a Service with one silent database.

@@ -1,0 +1,7 @@
+- main:
+  - heading "The only phone gets no reply." [level=1]
+  - paragraph: The Service chooses one of its databases for each connection. Each phone keeps its connection.
+  - mark: var database = await connections[phone].WaitAsync(token);
+  - text: await database.StringGetAsync(Key).WaitAsync(token);
+  - list:
+    - listitem: 1 error after 1 s

@@ -1,0 +1,8 @@
+- main:
+  - paragraph: One Service gets both databases. Which new connections get a reply?
+  - 'heading "Some got a reply: a connection goes to any of the Service''s 2 ready endpoints, and only 1 replied." [level=1]'
+  - list:
+    - listitem: all 0
+    - listitem: ✓ some 1
+    - listitem: none 0
+  - paragraph: 1 of 1 predicted that

@@ -1,0 +1,8 @@
+- main:
+  - paragraph: We delete all database pods. Once they are back and ready, the shop…
+  - 'heading "The shop timed out: all 3 pods were ready, but the database did not reply." [level=1]'
+  - list:
+    - listitem: works 1
+    - listitem: is refused 0
+    - listitem: ✓ times out 0
+  - paragraph: 0 of 1 predicted that
