@@ -60,11 +60,6 @@ await withConsole({ viewport: { width: 1440, height: 900 } }, async (page, lab) 
   await sleep(SETTLE_MS);
   await capturePage(narrow, "3-watch-narrow");
   await narrow.close();
-  for (const slide of ["defaults", "timeout"]) {
-    await page.keyboard.press("PageDown");
-    await stage.locator(`[data-slide=${slide}] [data-current]`).waitFor();
-  }
-  await captureStage(stage, "3-timeout-stage");
   await startNextAct("to show the kept connections");
   await captureStage(stage, "4-federate-stage");
   await capturePage(phone, "4-federate-attendee");
