@@ -7,7 +7,9 @@ import { clickerWord, nextLine } from "../../wwwroot/js/shared/story.js";
 const NOW = Date.parse("2026-01-01T12:00:00Z"), SOON = "2026-01-01T12:00:02Z";
 const answers = [{ id: "works", text: "works" }, { id: "timesOut", text: "times out" }];
 const open = { id: "pods", text: "The shop…", answers, state: "open", answered: 1, counts: null, observed: null, result: null };
-const decided = { ...open, state: "decided", answered: 3000, counts: { works: 2000, timesOut: 1000 }, observed: "timesOut", result: "Late." };
+const decided = {
+  ...open, state: "decided", answered: 3000, counts: { works: 2000, timesOut: 1000 }, observed: "timesOut", result: "Late.",
+};
 
 const talk = (change = {}, status = "playing") => ({
   id: "story-1", kind: "story", status, steps: [],
@@ -54,7 +56,9 @@ test("Question_IsAskedOnThePhones_OrByShowOfHands", () => {
 test("Result_MarksWhatHappened_OnlyOnceItIsDecided", () => {
   assert.deepEqual(slideOf("result-pods", { predictions: [decided] }, true), {
     kind: "result", lead: "The shop…", headline: "Late.", foot: "1,000 of 3,000 predicted that",
-    tallies: [{ text: "works", count: 2000, share: 1, hasHappened: false }, { text: "times out", count: 1000, share: 0.5, hasHappened: true }],
+    tallies: [
+      { text: "works", count: 2000, share: 1, hasHappened: false }, { text: "times out", count: 1000, share: 0.5, hasHappened: true },
+    ],
   });
   const closed = slideOf("result-pods", { predictions: [{ ...decided, state: "closed", observed: null, result: null }] }, true);
   assert.deepEqual([closed.headline, closed.foot, closed.tallies.some(({ hasHappened }) => hasHappened)],
@@ -82,6 +86,6 @@ test("SlideLines_LeaveOutWhatWasNotObserved", () => {
   assert.deepEqual([decided, { ...decided, counts: {} }, open].map((prediction) => linesOn("result-pods", [prediction])),
     [["Late.", "1000 of 3000.", "So."], ["Late.", "So."], ["So."]]);
   const served = { slide: "hedging", failed: 0, dots: ["replied"] };
-  const rooms = [served, { ...served, failed: 1 }, { ...served, dots: ["failed"] }, { ...served, dots: [] }, { ...served, slide: "timeout" }];
+  const rooms = [{}, { failed: 1 }, { dots: ["failed"] }, { dots: [] }, { slide: "timeout" }].map((change) => ({ ...served, ...change }));
   assert.deepEqual(rooms.map((experiment) => linesOn("hedging", [], experiment)), [["All."], ["Some."], ["Some."], [], []]);
 });
