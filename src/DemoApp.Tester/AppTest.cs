@@ -55,9 +55,15 @@ internal sealed class AppTest(TestLab lab, TestReport report, TextWriter output)
     private void Announce(string heading, ProcessStartInfo command, int worker)
     {
         output.WriteLine(heading);
-        string[] variables = [.. lab.GetEnvironment(command, worker).Describe()];
+        var environment = lab.GetEnvironment(command, worker);
+        string[] variables = [.. environment.Describe()];
         report.Variables[worker] = variables;
         Array.ForEach(variables, line => output.WriteLine($"  {line}"));
+        // If that Redis is down, the test would otherwise say this only after --start-timeout.
+        foreach (var option in environment.SuggestOptions())
+        {
+            output.WriteLine($"  Your settings have another address that looks like Redis. If the service uses it, stop and add {option}.");
+        }
     }
 
     private async Task RunScenariosAsync(Application application, CancellationToken ct)

@@ -37,6 +37,7 @@ public sealed class AddressTests : IDisposable
 
         Assert.True(answer.ExitCode == 2, answer.Output + answer.Error);
         Assert.Matches("(?s)without the test's Redis.*No connection came.*--env 'CACHE_URL={url}'", answer.Error);
+        Assert.Contains("stop and add --env 'CACHE_URL={url}'", answer.Output, StringComparison.Ordinal);
         Assert.Equal("1\n1\n", (await own.CallAsync("MGET", "/cart", "/cart/items")).Output);
     }
 
