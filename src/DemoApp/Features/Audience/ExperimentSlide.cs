@@ -18,8 +18,5 @@ internal sealed record ExperimentSlide(string Id, string Title)
     /// <summary>The C# of this slide's client.</summary>
     public ImmutableArray<CodeLine> Code => ExperimentCode.Read(Id);
 
-    /// <summary>The line that this slide adds, without its indent.</summary>
-    public string NewLine => Code.Single(line => line.IsNew).Text.Trim();
-
     public static ExperimentSlide? Find(string? id) => InOrder.FirstOrDefault(slide => slide.Id == id);
 }

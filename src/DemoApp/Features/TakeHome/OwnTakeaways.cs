@@ -17,10 +17,10 @@ internal static class OwnTakeaways
         [
             new(headlines[0], [.. DescribeGuess(guesses, Question.Pods)],
                 "Kubernetes only knows that a pod runs. To know whether the database works, ask the database:",
-                "await database.PingAsync();"),
+                [new("await database.PingAsync();", IsNew: false)]),
             new(headlines[1], [.. Describe("With the library's defaults", defaults), .. Describe("With a timeout", timeout)],
-                "A database that is silent sends no error, so the caller has to stop waiting. With Polly, that is one line:",
-                ExperimentSlide.Timeout.NewLine),
+                "A database that is silent sends no error, so the caller has to stop waiting. Polly can do that for any call:",
+                ExperimentSlide.Timeout.Code),
             new(headlines[2],
                 [
                     .. DescribeGuess(guesses, Question.Connections), .. Describe("Over your one connection", oneConnection),
@@ -28,7 +28,7 @@ internal static class OwnTakeaways
                 ],
                 "A Service chooses a database for each connection, and may choose a silent one. Hedging sends a slow request again, over "
                     + "another connection. Use it only for a command that may run twice:",
-                ExperimentSlide.Hedging.NewLine),
+                ExperimentSlide.Hedging.Code),
         ];
     }
 
@@ -53,5 +53,6 @@ internal static class OwnTakeaways
 internal sealed record Guess(Prediction Asked, Answer? Own);
 
 /// <param name="Observed">What happened in this outage, and to this attendee.</param>
-/// <param name="Advice">Leads to the line of C#.</param>
-internal sealed record OwnTakeaway(string Headline, ImmutableArray<string> Observed, string Advice, string Code);
+/// <param name="Advice">Leads to the C#.</param>
+/// <param name="Code">Has the lines around the new one too, because that does not work without them.</param>
+internal sealed record OwnTakeaway(string Headline, ImmutableArray<string> Observed, string Advice, ImmutableArray<CodeLine> Code);

@@ -27,7 +27,7 @@ public sealed class OwnTakeawaysTests
             "With the library's defaults, you waited 5.5 s for an error. With a timeout, you waited 1.1 s for an error.",
             "Some got a reply. With hedging, you got a reply after 210 ms.",
         ], takeaways.Select(takeaway => string.Join(' ', takeaway.Observed)));
-        Assert.Equal(".AddTimeout(TimeSpan.FromSeconds(1))", takeaways[1].Code);
+        Assert.Equal(".AddTimeout(TimeSpan.FromSeconds(1))", takeaways[1].Code.Single(line => line.IsNew).Text.Trim());
     }
 
     [Fact]
