@@ -76,7 +76,7 @@ test("EndingFigures_LeadWithTheDowntime_AndCountOnlyWhatAttendeesDid", () => {
   assert.deepEqual(figures(), ["1 min 24 s shop downtime", "1,200 of 2,000 requests failed", "4 writes lost, 1 still missing"]);
   assert.deepEqual(figures({ writes: { lost: 0, notHere: 3, uncounted: 2 } }).at(-1), "5 writes still missing");
   const partly = { writes: { lost: 5 }, writeCoverage: { total: 12, checked: 9, unchecked: 3 } };
-  assert.equal(figures(partly).at(-1), "5 writes lost, 9 of 12 checked");
+  assert.equal(figures(partly).at(-1), "5 writes lost, 3 could not be checked");
   assert.equal(figures({ sites: [{ site: "b", times: { stoppedAt: iso(5) } }, site] })[0], "1 min 24 s shop downtime in a");
   const unattended = { headline: { ...report.headline, writesLost: null }, writes: null, sites: [{ site: "a", requests: { total: 0 } }] };
   assert.deepEqual(figures(unattended), ["1 min 24 s shop downtime"]);

@@ -38,7 +38,7 @@ function writesFigure({ writes, writeCoverage }, lostOrMissing) {
   const noun = shown === 1 ? "write" : "writes";
   const parts = [isOnlyMissing ? `${noun} still missing` : `${noun} lost`];
   if (missing > 0 && lost > 0) parts.push(`${count(missing)} still missing`);
-  if (writeCoverage?.unchecked) parts.push(`${count(writeCoverage.checked)} of ${count(writeCoverage.total)} checked`);
+  if (writeCoverage?.unchecked) parts.push(`${count(writeCoverage.unchecked)} could not be checked`);
   return { text: count(shown), label: parts.join(", ") };
 }
 
