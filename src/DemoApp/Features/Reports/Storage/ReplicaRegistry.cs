@@ -63,7 +63,12 @@ internal sealed class ReplicaRegistry(
         var attendees = hasStopped ? AudienceShare.Empty : audience.CreateShare();
         var next = own with
         {
-            At = now, HasStopped = hasStopped, Runs = runs, Audience = attendees, Answers = answers, EarlierAnswers = earlier,
+            At = now,
+            HasStopped = hasStopped,
+            Runs = runs,
+            Audience = attendees,
+            Answers = answers,
+            EarlierAnswers = earlier,
             Experiment = results,
         };
         await records.PutAsync(own.Name, "replica", [new(Key, JsonSerializer.Serialize(next, LiveMessage.Options))], ct);
