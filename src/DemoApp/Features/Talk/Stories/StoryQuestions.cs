@@ -14,7 +14,7 @@ internal sealed class StoryQuestions(RoomPredictions room, OperationLog log, Aud
 
     public Task StartAsync(CancellationToken cancellationToken)
     {
-        log.BeforeEnd.Add(operation => IsAsking(operation) ? Store(operation, Stop(operation)) : operation);
+        log.BeforeEnd.Enqueue(operation => IsAsking(operation) ? Store(operation, Stop(operation)) : operation);
         log.Changed += _ => Show();
         Show();
         return Task.CompletedTask;
