@@ -28,6 +28,8 @@ internal sealed class Replica
     /// <summary>The effects applied. Not to be changed by others; clone it to keep it.</summary>
     public DotContext Context => store.Context;
 
+    public KeyStore Store => store;
+
     public int KeyCount => store.Keys.Count;
 
     public KeyCounts Counts => store.Counts;
@@ -43,9 +45,6 @@ internal sealed class Replica
     {
         set => store.Written = value;
     }
-
-    /// <summary>How many keys, cells, runs, removals to come there are beyond what is visible: for the tests of forgetting.</summary>
-    public int MetadataCount => Metadata.Count(store);
 
     /// <summary>Applies an effect of any replica, in any order; false when it was known already.</summary>
     /// <exception cref="MissingBaseException">The effect has a patch of an unknown string. Nothing was changed.</exception>
@@ -192,12 +191,6 @@ internal sealed class Replica
         (store, application, peers) = (earlier.store, earlier.application, earlier.peers);
         peers.Set(sites);
     }
-
-    /// <summary>A hash of all that is visible now; equal at two sites that agree.</summary>
-    public ulong ContentDigest() => Digest.OfContent(store, Clock.Now);
-
-    /// <summary>A hash of the whole state, without what may be forgotten; equal at two sites that have the same effects.</summary>
-    public ulong StateDigest() => Digest.OfState(store);
 
     /// <inheritdoc cref="KeyTable.Scan"/>
     internal ulong Scan(ulong cursor, int count, List<KeyState> found) => store.Keys.Scan(cursor, count, found);

@@ -1,7 +1,8 @@
 using System.Runtime.InteropServices;
+using DemoApp.Lab.Database.ActiveActive;
 using DemoApp.Lab.Database.ActiveActive.DataTypes;
 
-namespace DemoApp.Lab.Database.ActiveActive;
+namespace DemoApp.Lab.Database.Tests.ActiveActive;
 
 /// <summary>Hashes that do not depend on any order, so that two sites can compare what they have.</summary>
 internal static class Digest
