@@ -1,5 +1,6 @@
 using System.Net;
 using System.Threading.RateLimiting;
+using DemoApp.Platform;
 using DemoApp.Platform.Edge;
 
 namespace DemoApp.Features.Live;
@@ -8,11 +9,7 @@ namespace DemoApp.Features.Live;
 internal sealed class FeedConnectionLimiter : IDisposable
 {
     private readonly ConcurrencyLimiter total = new(new() { PermitLimit = 10_000 });
-
-    private readonly PartitionedRateLimiter<HttpContext> perClient = PartitionedRateLimiter.Create<HttpContext, IPAddress>(
-        http => ClientAddress.Counted(http) is { } client
-            ? RateLimitPartition.GetConcurrencyLimiter(client, _ => new() { PermitLimit = 4_000 })
-            : RateLimitPartition.GetNoLimiter(IPAddress.Loopback));
+    private readonly KeyedLimiter<IPAddress> perClient = new(_ => new ConcurrencyLimiter(new() { PermitLimit = 4_000 }));
 
     /// <summary>Wraps the endpoint, because the rate limiting middleware runs before routing and so sees no endpoint's policy.</summary>
     public static void Apply(EndpointBuilder endpoint)
@@ -23,9 +20,9 @@ internal sealed class FeedConnectionLimiter : IDisposable
 
     public async Task InvokeAsync(HttpContext http, RequestDelegate next)
     {
-        using var clientLease = perClient.AttemptAcquire(http);
+        using var clientLease = ClientAddress.Counted(http) is { } client ? perClient.AttemptAcquire(client) : null;
         using var totalLease = total.AttemptAcquire();
-        if (!clientLease.IsAcquired || !totalLease.IsAcquired)
+        if (clientLease is { IsAcquired: false } || !totalLease.IsAcquired)
         {
             http.Response.StatusCode = StatusCodes.Status429TooManyRequests;
             http.Response.Headers.RetryAfter = "10";
@@ -35,9 +32,5 @@ internal sealed class FeedConnectionLimiter : IDisposable
         await next(http);
     }
 
-    public void Dispose()
-    {
-        perClient.Dispose();
-        total.Dispose();
-    }
+    public void Dispose() => total.Dispose();
 }

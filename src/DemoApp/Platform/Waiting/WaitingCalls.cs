@@ -5,7 +5,7 @@ using System.Threading.RateLimiting;
 namespace DemoApp.Platform.Waiting;
 
 /// <summary>Holds back the response of a call that has <c>Prefer: wait=SECONDS</c> (RFC 7240), so that a script need not poll.</summary>
-internal sealed class WaitingCalls(IHostApplicationLifetime lifetime, TimeProvider time) : IDisposable
+internal sealed class WaitingCalls(IHostApplicationLifetime lifetime, TimeProvider time)
 {
     public const string Header = "Prefer";
     public const int MaxSeconds = 3600;
@@ -14,8 +14,7 @@ internal sealed class WaitingCalls(IHostApplicationLifetime lifetime, TimeProvid
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
     /// <summary>Signed-in callers have their own places, so that attendees cannot use them up.</summary>
-    private readonly PartitionedRateLimiter<HttpContext> places = PartitionedRateLimiter.Create<HttpContext, bool>(http =>
-        RateLimitPartition.GetConcurrencyLimiter(http.User.Identity?.IsAuthenticated == true, _ => new() { PermitLimit = MaxCalls }));
+    private readonly KeyedLimiter<bool> places = new(_ => new ConcurrencyLimiter(new() { PermitLimit = MaxCalls }));
 
     /// <summary>
     /// Returns when <paramref name="hasEnded"/> is true, when the caller's time is up, or when DemoApp stops. It returns at once if the
@@ -29,7 +28,7 @@ internal sealed class WaitingCalls(IHostApplicationLifetime lifetime, TimeProvid
             return false;
         }
 
-        using var place = places.AttemptAcquire(http);
+        using var place = places.AttemptAcquire(http.User.Identity?.IsAuthenticated == true);
         if (!place.IsAcquired)
         {
             return false;
@@ -45,8 +44,6 @@ internal sealed class WaitingCalls(IHostApplicationLifetime lifetime, TimeProvid
 
         return true;
     }
-
-    public void Dispose() => places.Dispose();
 
     /// <returns>Null if the first preference named wait is missing, or is not a whole number.</returns>
     private static int? ReadSeconds(IHeaderDictionary headers)

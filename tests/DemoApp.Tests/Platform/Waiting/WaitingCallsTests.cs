@@ -7,7 +7,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Platform.Waiting;
 
-public sealed class WaitingCallsTests : IDisposable
+public sealed class WaitingCallsTests
 {
     private readonly TestClock clock = new();
     private readonly ApplicationLifetime lifetime = new(NullLogger<ApplicationLifetime>.Instance);
@@ -15,8 +15,6 @@ public sealed class WaitingCallsTests : IDisposable
     private volatile bool hasEnded;
 
     public WaitingCallsTests() => calls = new(lifetime, clock);
-
-    public void Dispose() => calls.Dispose();
 
     [Theory]
     [InlineData("wait=10", "wait=10")]

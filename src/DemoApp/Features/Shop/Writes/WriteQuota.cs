@@ -2,6 +2,7 @@ using System.Net;
 using System.Runtime.CompilerServices;
 using System.Threading.RateLimiting;
 using DemoApp.Features.Audience;
+using DemoApp.Platform;
 using DemoApp.Platform.Edge;
 using DemoApp.Redis;
 
@@ -12,7 +13,7 @@ namespace DemoApp.Features.Shop.Writes;
 /// the quota admits an attendee, or allows one of them <see cref="WritesPerUnit"/> more writes; either takes about 20 kB at most.
 /// </summary>
 /// <remarks>Loopback has a quota too, because a tunnel or proxy on this machine makes the whole room come from there.</remarks>
-internal sealed class WriteQuota : IDisposable
+internal sealed class WriteQuota
 {
     public const int WritesPerUnit = 250;
 
@@ -23,19 +24,19 @@ internal sealed class WriteQuota : IDisposable
     public static readonly TimeSpan RefillPeriod = TimeSpan.FromMinutes(2);
 
     private readonly ConditionalWeakTable<Attendee, Usage> usages = [];
-    private readonly PartitionedRateLimiter<Client> limiter;
+    private readonly KeyedLimiter<Client> limiter;
     private readonly long maxStoredWrites;
 
     public WriteQuota(ShopOptions options, TestdbOptions testdb)
     {
         maxStoredWrites = SequenceNumbers.MaxStored * (long)testdb.Sites.Length;
-        Func<Client, TokenBucketRateLimiterOptions> bucket = client => new()
+        limiter = new(client => new TokenBucketRateLimiter(new()
         {
             TokenLimit = client.HasCookie ? options.Quota : Math.Max(1, options.Quota / CookielessDivisor),
             TokensPerPeriod = 1,
             ReplenishmentPeriod = RefillPeriod,
-        };
-        limiter = PartitionedRateLimiter.Create<Client, Client>(client => RateLimitPartition.GetTokenBucketLimiter(client, bucket));
+            AutoReplenishment = false,
+        }));
     }
 
     /// <summary>Takes a unit from the quota of the caller's address.</summary>
@@ -72,8 +73,6 @@ internal sealed class WriteQuota : IDisposable
             }
         }
     }
-
-    public void Dispose() => limiter.Dispose();
 
     private readonly record struct Client(IPAddress Address, bool HasCookie);
 

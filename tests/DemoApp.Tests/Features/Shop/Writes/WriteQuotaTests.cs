@@ -26,7 +26,7 @@ public abstract class WriteQuotaTests(Func<Task<IShopDatabase>> startDatabase)
     [InlineData(3, 29, false, Unlimited)]
     public void Attendee_UsesAUnitFor250Writes_Until2500ForEachCluster(int clusters, int units, bool isChange, int allowed)
     {
-        using var quota = Create(units, clusters);
+        var quota = Create(units, clusters);
         var (http, attendee, writes) = (From("192.0.2.1"), new Attendee(), 0);
 
         for (; writes < Unlimited && quota.TryWrite(http, attendee); writes++)
