@@ -21,6 +21,7 @@ var measurements = new OrderedDictionary<string, Func<CancellationToken, Task<Fi
     ["keys"] = TestdbMemory.MeasureAsync,
     ["team"] = TeamFootprint.MeasureAsync,
     ["start"] = StartTime.MeasureAsync,
+    ["idle"] = IdleCpu.MeasureAsync,
     ["memory"] = MemoryUse.MeasureAsync,
     ["booth"] = BoothMemory.MeasureAsync,
 };

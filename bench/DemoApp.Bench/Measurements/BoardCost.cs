@@ -45,8 +45,7 @@ internal static class BoardCost
         return
         [
             Figure.AtMost($"time until a change is on a board of {Teams} teams, slowest", seconds.Max(), 2, "s"),
-            Figure.AtMost("CPU of an idle lab", without, 1, "% of a core"),
-            Figure.AtMost("CPU that the board adds to a lab", added, 0.5, "% of a core"),
+            Figure.AtMost("CPU that the board adds to a lab", added, 0.5, "% of a core", $"without it: {without:0.##} %"),
         ];
     }
 
