@@ -26,8 +26,8 @@ export function debriefParts(debrief) {
     part("Outcome", ...outcomeOf(debrief).map(paragraph)),
     part("Cause", paragraph(debrief.cause)),
     part("In production", paragraph(debrief.lesson)),
-    part("What happened", el("ol.drill-events", {}, ...events)),
     part("Shortest fix", commandList(debrief.fix)),
+    part("What happened", el("ol.drill-events", {}, ...events)),
     ...(findings.length > 0 ? [part("Findings", el("ul.drill-findings", {}, ...findings))] : []),
   ];
 }
