@@ -5,7 +5,7 @@ using Xunit;
 
 namespace DemoApp.EndToEnd.Deployment.Workshop;
 
-/// <summary>Runs the commands of docs/workshop.md on a real control plane, which has no kubelet and no Gateway controller.</summary>
+/// <summary>Runs the commands of docs/team-labs.md on a real control plane, which has no kubelet and no Gateway controller.</summary>
 public sealed class TeamsTests : IDisposable
 {
     private static readonly string[] Teams = ["team-1", "team-2", "team-3"];
@@ -15,7 +15,7 @@ public sealed class TeamsTests : IDisposable
     [Fact]
     public async Task ThreeTeams_OnARealControlPlane_GetALabAndARouteEach_AndOneCommandRemovesThem()
     {
-        if (new ManualPage("workshop.md").Scripts is not [var install, var remove])
+        if (new ManualPage("team-labs.md").Scripts is not [var install, var remove])
         {
             throw new InvalidOperationException("The page has lost a step.");
         }
