@@ -15,7 +15,7 @@ test("the clock shows minutes and whole seconds", () => {
 
 test("the headline tells a solved drill from one that was given up", () => {
   assert.deepEqual(leadOf({ status: "solved", seconds: 42, debrief, restoring: true }, true),
-    ["Repaired in 42 s, with 1 hint", "Incident 4: A title. The lab is being restored."]);
+    ["Repaired in 42 s, with 1 hint", "Drill 4: A title. The lab is being restored."]);
   assert.equal(leadOf({ status: "givenUp", seconds: 5, debrief: { ...debrief, hintsUsed: 0 } }, false)[0],
     "Given up after 5 s, without hints");
   assert.equal(leadOf({ status: "none", available: false }, false)[1], "Drills exist only in the lab.");

@@ -46,6 +46,17 @@ for (const [scene, mode, label, hasStartOver] of [
   });
 }
 
+test("Ending_WhileTheLabStarts_IsAboutTheOutage", () => {
+  const { feed, now } = loadScene("desk-ending");
+  const clusters = feed.clusters.map((cluster) => ({ ...cluster, diagnosis: { ...cluster.diagnosis, phase: "Starting" } }));
+  const starting = { ...feed, clusters };
+  const room = { ...followCaption()(starting), ending: feed.outage.ending, waits: "", now };
+
+  const { words } = guideOf(starting, room, { choices: NO_CHOICES, isPresenter: true, speaker, isOnTop: false });
+
+  assert.deepEqual([words.headline, words.text], ["The outage is over.", "demo-clustera lost all its database pods."]);
+});
+
 test("FilledButton_InATalk_DoesWhatForwardDoes_AndNeverStartsOver", () => {
   const finales = SCENES.map((scene) => modelOf(scene)).filter(({ mode }) => mode === "finale");
   const commands = finales.map(({ controls }) => controls.button?.press)
@@ -72,7 +83,7 @@ test("FilledButton_OnRealClusters_StartsTheLessonThatForwardDoesNot", () => {
 
 test("OpenForm_HasTheFilledButton_InEveryScene", () => {
   assert.deepEqual(new Set(SCENES.map((scene) => modelOf(scene, { panel: "other" }).layout.filled)), new Set(["form"]));
-  const choices = [{ panel: "rehearsal" }, { panel: "checklist" }, { panel: "more", isOnTop: true }, { panel: "other", hasDialog: true }];
+  const choices = [{ panel: "present" }, { panel: "checklist" }, { panel: "more", isOnTop: true }, { panel: "other", hasDialog: true }];
   assert.deepEqual(choices.map((choice) => modelOf("start", choice).layout.filled), ["rehearse", "talk", "next", "dialog"]);
   assert.deepEqual(["start", "drill"].map((scene) => modelOf(scene, { isPresenter: false }).layout.filled), ["signIn", "finding"]);
 });
@@ -103,7 +114,7 @@ test("Choices_EndWhenTheGuideMovesOn_ButAFormStaysOpen", () => {
   assert.deepEqual(pick(choicesAfter(["start", "start"], { panel: "more", lesson: "cut-the-link" })), ["more", "cut-the-link"]);
   assert.deepEqual(pick(choicesAfter(["start", "desk-watch"], { panel: "more", lesson: "cut-the-link" })), [null, null]);
   assert.equal(choicesAfter(["start", "talk-healthy"], { panel: "more" }).panel, null);
-  assert.equal(choicesAfter(["start", "desk-watch"], { panel: "rehearsal" }).panel, null);
+  assert.equal(choicesAfter(["start", "desk-watch"], { panel: "present" }).panel, null);
   assert.equal(choicesAfter(["start", "desk-watch"], { panel: "other" }).panel, "other");
 });
 

@@ -17,7 +17,7 @@ internal sealed class DrillCommand : Command
         {
             (null or [], var isList) => run(result, new(null, isList)),
             ([var word], false) when int.TryParse(word, CultureInfo.InvariantCulture, out var number) => run(result, new(number, false)),
-            _ => Task.FromResult(result.Fail("drill takes the number of an incident, or --list. Write: demoapp drill [N | --list]")),
+            _ => Task.FromResult(result.Fail("drill takes the number of a drill, or --list. Write: demoapp drill [N | --list]")),
         });
     }
 }

@@ -13,8 +13,8 @@ internal static class Help
         fix the fault with kubectl in a second terminal, and DemoApp checks your fix.
         The page /drill has hints. An unfinished drill resumes at the next start.
 
-          N                 the number of an incident (default: the next unsolved one)
-          --list            lists the incidents and your best times
+          N                 the number of a drill (default: the next unsolved one)
+          --list            lists the drills and your best times
           --room            lets a class submit diagnoses from their phones
           --port PORT       listens on this port instead of 8080
           --passcode TEXT   sets the presenter's passcode instead of generating it

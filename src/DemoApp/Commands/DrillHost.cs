@@ -107,7 +107,7 @@ internal sealed class DrillHost(
         }
         else
         {
-            Console.WriteLine("Preparing the incident. This takes up to a minute.");
+            Console.WriteLine("Preparing the drill. This takes up to a minute.");
             await StartAsync(new DrillRequest(incident), ct);
         }
 

@@ -139,7 +139,7 @@ internal sealed record StartBanner(string Address, Target Target)
             yield return "REAL: these are your own clusters. A break deletes their database pods.";
             foreach (var cluster in Target.Clusters)
             {
-                yield return cluster.NamespaceWarning ?? $"DemoApp acts on namespace {cluster.NamespaceOrDefault} of {cluster.Name}.";
+                yield return cluster.NamespaceWarning ?? $"DemoApp works in namespace {cluster.NamespaceOrDefault} of {cluster.Name}.";
             }
         }
         if (Target is { CanFailOver: true, Clusters: [{ UsesPortForward: true, Federated: null }, ..] })

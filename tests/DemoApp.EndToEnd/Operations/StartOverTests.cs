@@ -64,11 +64,11 @@ public sealed partial class StartOverTests(SharedLab shared) : SharedLabTests(sh
 
         Assert.True((bool)plan["allowed"]!);
         Assert.DoesNotMatch("(?i)memory|redb|databases|demo-clusterb", $"{plan}");
-        Assert.Equal("Reset. Took back the drill's incident, and the changes during the drill.", await ResetAsync());
+        Assert.Equal("Reset. Took back the drill's fault, and the changes during the drill.", await ResetAsync());
     }
 
     [Theory]
-    [InlineData(true, "Reset. Took back the drill's incident, and the changes during the drill.")]
+    [InlineData(true, "Reset. Took back the drill's fault, and the changes during the drill.")]
     [InlineData(false, $"Deleted the Pod {B}-2 in {B} (it is stuck with another template).")]
     public async Task Reset_OfAPodThatIsStuckOnAWrongImage_ReplacesIt(bool isDuringDrill, string result)
     {

@@ -283,7 +283,7 @@ public sealed class ScreenWalk : IAsyncDisposable
         await Expect(Button("Start the talk")).ToBeEnabledAsync();
         await recorder.RecordAsync("start");
 
-        await Button("Rehearsal…").ClickAsync();
+        await Button("Present it").ClickAsync();
         await using var cordon = await Cordon.CreateAsync(lab);
         await Browsers.PressAsync(console, "Rehearse");
         await Expect(console.Locator(".talk-say")).ToContainTextAsync("no quorum");

@@ -18,7 +18,7 @@ public sealed class TalkTests
         var axe = await Axe.LoadAsync();
         var stage = await browsers.OpenAsync($"{program.Address}stage?shop", 1920, 1080);
         var console = await browsers.OpenAsync(program.SignInLink);
-        await Expect(console.Locator(".start")).ToContainTextAsync("For phones to join, restart with --room");
+        await Expect(console.Locator(".start-hint")).ToContainTextAsync("For phones to join, restart with --room");
         await using var cordon = await Cordon.CreateAsync(program);
 
         await Browsers.PressAsync(console, "Start the talk");
@@ -167,7 +167,7 @@ public sealed class TalkTests
         // Nobody saw the question, so it has no result.
         await Expect(console.Locator(".talk-instruction")).ToContainTextAsync("to show the library's defaults");
         await console.GetByText("Pause, stop, clock and notes").ClickAsync();
-        await console.GetByRole(AriaRole.Button, new() { Name = "Stop the story" }).ClickAsync();
+        await console.GetByRole(AriaRole.Button, new() { Name = "Stop the talk" }).ClickAsync();
         await projector.ReloadAsync();
         await Expect(projector.Locator("#title")).ToHaveTextAsync("Outage in demo-clustera");
         var bar = console.Locator(".story-bar");
@@ -177,7 +177,7 @@ public sealed class TalkTests
         await RunsHaveEndedAsync(program, 1);
 
         await projector.GotoAsync($"{program.Address}stage");
-        await console.GetByRole(AriaRole.Button, new() { Name = "Rehearsal" }).ClickAsync();
+        await console.GetByRole(AriaRole.Button, new() { Name = "Present it" }).ClickAsync();
         await Browsers.PressAsync(console, "Rehearse");
         var checks = console.Locator(".verdict li:visible");
         await Expect(checks).ToHaveCountAsync(5);

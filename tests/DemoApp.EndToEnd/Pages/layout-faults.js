@@ -91,7 +91,7 @@ async ({ mayScroll, opensFolds }) => {
 
   /** A refusal or a failure keeps its whole reason, and the server then offers no button. A team reads the handout's whole text. */
   function findLongStep() {
-    const step = document.querySelector("[aria-label=Steps]:not([data-mode=team] *) .entry-panel:has(.guide-button:not([hidden]))");
+    const step = document.querySelector("[aria-label=Outline]:not([data-mode=team] *) .entry-panel:has(.guide-button:not([hidden]))");
     const texts = Array.from(step?.querySelectorAll("#caption > p, .guide-advice") ?? []).filter(isShown);
     const lines = texts.map((text) => Math.round(text.offsetHeight / parseFloat(getComputedStyle(text).lineHeight)))
       .reduce((sum, count) => sum + count, 0);

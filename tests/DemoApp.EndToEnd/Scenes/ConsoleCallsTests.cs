@@ -1,6 +1,7 @@
 using DemoApp.EndToEnd.Pages;
 using DemoApp.EndToEnd.Running;
 using Xunit;
+using static Microsoft.Playwright.Assertions;
 
 namespace DemoApp.EndToEnd.Scenes;
 
@@ -78,7 +79,7 @@ public sealed class ConsoleCallsTests(SceneFixture scenes)
     }
 
     [Fact]
-    public async Task Dialog_OpenedAgain_ShowsNothingOfItsEarlierPlan()
+    public async Task Dialog_OpenedAgain_HasTheNewPlanAtOnce()
     {
         await using var console = await scenes.OpenAsync("console/desk-watch");
         await console.Page.EvaluateAsync("""
@@ -100,10 +101,46 @@ public sealed class ConsoleCallsTests(SceneFixture scenes)
         await console.Page.EvaluateAsync("() => { plan = { allowed: true, willHappen: ['Everything is reset.'] }; }");
         await console.Button("Start over").ClickAsync();
         await console.Page.Locator("dialog[open]").WaitForAsync();
-        Assert.Empty(await lines.AllTextContentsAsync());
 
-        await console.AdvanceAsync(seconds: 1);
+        // The scene's clock stands still, so no timer has requested this plan.
         Assert.Equal(["Everything is reset."], await lines.AllTextContentsAsync());
+        Assert.True(await console.Page.Locator("dialog [type=submit]").IsEnabledAsync());
+    }
+
+    [Theory]
+    [InlineData("new Response('{\"detail\":\"The disk is full.\"}', { status: 503 })", "was not set. The disk is full.")]
+    [InlineData("Promise.reject(new TypeError())", "may not have been set. DemoApp did not respond.")]
+    public async Task EmergencyStop_ThatFails_SaysSo_UntilItIsDismissedOrAStopHolds(string response, string outcome)
+    {
+        await using var console = await scenes.OpenAsync("console/start");
+        await console.Page.EvaluateAsync($$"""
+            () => {
+              const { fetch } = window;
+              window.fetch = async (url, options) => (options.body === '{"reason":null}' ? {{response}} : fetch(url, options));
+            }
+            """);
+        var error = console.Page.Locator("#stop .act-error");
+
+        await console.Button("Emergency stop").ClickAsync();
+        await Expect(error).ToHaveTextAsync($"The emergency stop {outcome}");
+        await console.Button("Dismiss").ClickAsync();
+        Assert.False(await console.Page.Locator("#stop .stop").IsVisibleAsync());
+
+        await console.Button("Emergency stop").ClickAsync();
+        await Expect(error).ToBeVisibleAsync();
+        await console.ShowAsync("emergency-stop");
+        Assert.False(await error.IsVisibleAsync());
+    }
+
+    [Fact]
+    public async Task Form_OfABreakThatNoCancelCanStop_OffersNone()
+    {
+        await using var console = await scenes.OpenAsync("console/desk-break");
+
+        await console.Page.OpenFormAsync("Break");
+
+        var result = console.Page.Locator(".other-actions .result");
+        Assert.Equal(("running", 0), (await result.GetAttributeAsync("data-status"), await result.Locator("button:visible").CountAsync()));
     }
 
     [Fact]

@@ -97,7 +97,7 @@ public sealed class GuideRoomTests(SceneFixture scenes)
     [InlineData(683, "Lessons and more", "Lessons and more")]
     [InlineData(683, "Lessons and more", "Lessons and more", "Other failures…")]
     [InlineData(683, "The same with kubectl", "The same with kubectl")]
-    [InlineData(1366, "Other failures…", "Rehearsal…")]
+    [InlineData(1366, "Other failures…", "Teach with it")]
     public async Task Escape_ClosesWhatIsOpen_AndKeepsTheFocusInTheGuide(int width, string focused, params string[] presses)
     {
         await using var console = await OpenAsync("start", new(width, 640));
@@ -145,7 +145,7 @@ public sealed class GuideRoomTests(SceneFixture scenes)
     {
         foreach (var label in labels)
         {
-            await console.Page.Locator("#guide").GetByText(label, new() { Exact = true }).ClickAsync();
+            await console.Page.Locator("#guide").GetByText(label, new() { Exact = true }).Filter(new() { Visible = true }).ClickAsync();
         }
     }
 

@@ -22,7 +22,7 @@ public sealed class LayoutCheckTests
               <p>scrolls</p><button class="guide-button"></button>
               <div style="height: 5px; overflow: auto"><p style="margin: 0">nested</p></div>
             </div>
-            <ol aria-label="Steps"><li class="entry-panel" style="line-height: 20px">
+            <ol aria-label="Outline"><li class="entry-panel" style="line-height: 20px">
               <div id="caption"><p>a<br>b<br>c<br>d</p></div><button class="guide-button">Go</button>
             </li></ol>
             <p class="console"><b class="button">this</b> <b class="button">that</b></p>

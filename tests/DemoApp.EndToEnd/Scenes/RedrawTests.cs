@@ -76,7 +76,7 @@ public sealed class RedrawTests(SceneFixture scenes)
     [Fact]
     public async Task Rehearsal_KeepsTheChosenCluster()
     {
-        await using var console = await scenes.OpenAsync("console/start.rehearsal");
+        await using var console = await scenes.OpenAsync("console/start.present-it");
         var cluster = console.Page.Locator(".guide-panel select:visible").First;
         await cluster.SelectOptionAsync("demo-clusterb");
 

@@ -69,8 +69,9 @@ internal static class Screens
         new(Console, "start", "lesson-selected", page => page.Button("Break it again, prepared").ClickAsync()),
         .. from form in (string[])["Break", "Fail over", "Repair", "Reset", "Scale"]
            select new Screen(Console, "start", $"form-{ToFileName(form)}", page => page.Page.OpenFormAsync(form)),
-        new(Console, "start", "rehearsal", page => page.Button("Rehearsal…").ClickAsync()),
-        new(Console, "checklist", "rehearsal", page => page.Button("Rehearsal…").ClickAsync()),
+        .. from use in (string[])["Present it", "Teach with it", "Test your service"]
+           select new Screen(Console, "start", ToFileName(use), page => page.Button(use).ClickAsync()),
+        new(Console, "checklist", "present-it", page => page.Button("Present it").ClickAsync()),
         new(Console, "talk-watch", "folds", OpenFoldsAsync),
         new(Console, "talk-takeaways", "form-break", page => page.Page.OpenFormAsync("Break")),
         new(Console, "desk-watch", "folds", OpenFoldsAsync),

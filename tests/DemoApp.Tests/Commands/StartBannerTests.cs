@@ -48,7 +48,7 @@ public sealed class StartBannerTests
                              kubectl get rec -n redis -w
 
               REAL: these are your own clusters. A break deletes their database pods.
-              DemoApp acts on namespace redis of demo-clustera.
+              DemoApp works in namespace redis of demo-clustera.
               A note.
 
               Press Ctrl-C to stop everything.

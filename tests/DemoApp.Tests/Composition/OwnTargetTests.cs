@@ -44,7 +44,7 @@ public sealed class OwnTargetTests(RunningApplication program) : IClassFixture<R
     {
         Assert.Null(SetupRules.Namespace(new("0") { ContextNamespace = "redis" }));
         Assert.Equal(
-            "DemoApp acts on namespace redis of a, but its context has namespace team.",
+            "DemoApp works in namespace redis of a, but its context has namespace team.",
             SetupRules.Namespace(new("0") { Name = "a", ContextNamespace = "team" })!.Summary);
     }
 

@@ -8,7 +8,7 @@
           - /url: /replay/20270108-090418-demo-clustera
         - link "Report":
           - /url: /report/20270108-090418-demo-clustera
-      - list "Steps":
+      - list "Outline":
         - listitem:
           - button "✓ Back to the ending"
       - paragraph: Lessons

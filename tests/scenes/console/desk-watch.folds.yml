@@ -3,7 +3,7 @@
   - region "Guide":
     - group "The guide's text":
       - paragraph: The outage
-      - list "Steps":
+      - list "Outline":
         - listitem:
           - paragraph: ✓ Break
         - listitem:

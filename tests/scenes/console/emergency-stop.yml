@@ -5,7 +5,7 @@
   - region "Emergency stop":
     - alert:
       - strong: Emergency stop
-      - text: By presenter at 09:03:46. Until the stop is lifted, you can only repair, reset, or end a fault.
+      - text: By presenter at 17:30:19. Until the stop is lifted, you can only repair, reset, or end a fault.
     - group:
       - text: Reason (shown to everyone)
       - textbox "Reason (shown to everyone)" [required]
@@ -14,12 +14,12 @@
   - region "Guide":
     - group "The guide's text":
       - paragraph: The outage
-      - list "Steps":
+      - list "Outline":
         - listitem:
           - paragraph: Break
           - heading "The shop depends on its database." [level=2]
           - paragraph: Every page view reads and writes the Redis database in the shop's own cluster.
-          - paragraph: This step cannot start during the emergency stop.
+          - paragraph: This cannot start during the emergency stop.
           - group: Connect kubectl
         - listitem:
           - paragraph: Watch
@@ -44,7 +44,7 @@
       - list:
         - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "Replication between demo-clustera and demo-clusterb: lag 1 ms."
+        - listitem: "Replication between demo-clustera and demo-clusterb: lag 5 ms."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -78,8 +78,8 @@
             - row "demo-clustera-1 2/2 Running 0 9s":
             - row "demo-clustera-2 2/2 Running 0 9s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 8 s."
-        - listitem: "Database in demo-clustera: serving for at least 8 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 7 s."
+        - listitem: "Database in demo-clustera: serving for at least 7 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -126,7 +126,7 @@
 #   Active-
 #   Active
 #   replication
-#   lag 1 ms
+#   lag 5 ms
 # drawn:
 #   demo-clustera
 #   Shop

@@ -9,7 +9,7 @@
   - region "Guide":
     - group "The guide's text":
       - paragraph: The outage
-      - list "Steps":
+      - list "Outline":
         - listitem:
           - paragraph: Break
           - heading "The shop depends on its database." [level=2]
@@ -32,34 +32,31 @@
           - button "Lose one pod"
         - listitem:
           - button "Break it again, prepared"
-    - paragraph:
-      - text: The talk takes 5 to 20 minutes, and tells you what to say.
-      - link "Open the stage":
-        - /url: /stage?shop
-      - text: on the projector. For phones to join, restart with --room.
     - paragraph: "These clusters are real: the talk deletes the database's pods in demo-clustera."
     - list:
       - listitem: "Warning: every database on the Redis Enterprise cluster stops, including those of other namespaces and those made in its UI. Whatever they have not persisted may be lost."
     - list:
       - listitem: demo-clustera and demo-clusterb reach the same database, so they go down together. Set Clusters:1:Testdb to that of the other cluster.
+    - button "Try it"
+    - button "Other failures…"
+    - button "Present it"
     - group:
       - button "Start the talk" [disabled]
-      - button "Play by itself" [disabled]
-    - button "Other failures…"
-    - button "Rehearsal…"
+    - button "Teach with it"
+    - button "Test your service"
     - paragraph: The shop depends on its database.
   - region "Live state":
     - tabpanel "Setup":
       - group:
         - button "Check the setup"
-        - status: 1 of 19 checks failed at 09:05:23.
+        - status: 1 of 19 checks failed at 17:30:41.
       - heading "demo-clustera" [level=2]
       - list:
         - listitem:
           - text: "passed: The API server responds."
           - paragraph
         - listitem:
-          - text: "warning: DemoApp acts on namespace redis of demo-clustera, but its context has namespace default."
+          - text: "warning: DemoApp works in namespace redis of demo-clustera, but its context has namespace default."
           - paragraph: Add -n redis to your own kubectl commands.
         - listitem:
           - text: "passed: The rec demo-clustera in namespace redis is in state Running and has volumes, and its licence is valid."

@@ -3,7 +3,7 @@
   - region "Guide":
     - group "The guide's text":
       - paragraph: The outage
-      - list "Steps":
+      - list "Outline":
         - listitem:
           - paragraph: Break
           - heading "The shop depends on its database." [level=2]
@@ -29,18 +29,15 @@
           - paragraph: The failover is set up first. Then all database pods are deleted, and repaired. It can start after an outage has been repaired.
         - listitem:
           - button "Cut the link"
-    - paragraph:
-      - text: The talk takes 5 to 20 minutes, and tells you what to say.
-      - link "Open the stage":
-        - /url: /stage
-      - text: on the projector. It shows the QR code for the phones.
-    - group:
-      - button "Start the talk"
-      - button "Play by itself"
+    - button "Try it"
     - button "Other failures…"
-    - button "Rehearsal…"
     - group:
       - button "Start over"
+    - button "Present it"
+    - group:
+      - button "Start the talk"
+    - button "Teach with it"
+    - button "Test your service"
     - paragraph: The shop depends on its database.
   - region "Live state":
     - tabpanel "Overview":

@@ -4,7 +4,7 @@
   - region "Guide":
     - group "The guide's text":
       - paragraph: The outage
-      - list "Steps":
+      - list "Outline":
         - listitem:
           - paragraph: Break
         - listitem:
@@ -21,19 +21,16 @@
           - button "Break it again, prepared"
         - listitem:
           - button "Cut the link"
-    - paragraph:
-      - text: The talk takes 5 to 20 minutes, and tells you what to say.
-      - link "Open the stage":
-        - /url: /stage
-      - text: on the projector. It shows the QR code for the phones.
-    - group:
-      - button "Start the talk"
-      - button "Play by itself"
+    - button "Try it"
     - button "Back to the guide"
     - button "Other failures…"
-    - button "Rehearsal…"
     - group:
       - button "Start over"
+    - button "Present it"
+    - group:
+      - button "Start the talk"
+    - button "Teach with it"
+    - button "Test your service"
     - paragraph: The shop depends on its database.
   - region "Live state":
     - tabpanel "Overview":

@@ -3,7 +3,7 @@
 - main:
   - region "Guide":
     - group "The guide's text":
-      - list "Steps":
+      - list "Outline":
         - listitem:
           - paragraph: Break
         - listitem:

@@ -43,7 +43,7 @@
         - text: Pause, stop, clock and notes
         - group:
           - button "Pause"
-          - button "Stop the story": Stop
+          - button "Stop the talk": Stop
           - button "Restart clock"
         - paragraph:
           - text: Keep

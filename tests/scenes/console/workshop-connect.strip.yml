@@ -11,7 +11,7 @@
 - main:
   - region "Guide":
     - group "The guide's text":
-      - list "Steps":
+      - list "Outline":
         - listitem:
           - button "Connect" [expanded]
         - listitem:

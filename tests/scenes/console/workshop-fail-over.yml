@@ -10,7 +10,7 @@
 - main:
   - region "Guide":
     - group "The guide's text":
-      - list "Steps":
+      - list "Outline":
         - listitem:
           - button "✓ Connect"
         - listitem:

@@ -10,7 +10,7 @@
   - timer "Time"
 - main:
   - heading "Repaired in 8 s, with 3 hints" [level=2]
-  - paragraph: "Incident 1: The morning after."
+  - paragraph: "Drill 1: The morning after."
   - heading "Outcome" [level=3]
   - paragraph: No damage was seen.
   - paragraph: All 49 acknowledged test writes were kept.
@@ -18,6 +18,10 @@
   - paragraph: Someone ran a cluster recovery in demo-clustera, which rebuilds the nodes but not the databases. testdb accepted connections and waited for rladmin.
   - heading "In production" [level=3]
   - paragraph: Ready pods do not prove that a database serves. Alert on a real write, and end the runbook with the database.
+  - heading "Shortest fix" [level=3]
+  - code: kubectl --context demo-clustera -n redis exec demo-clustera-0 -- rladmin recover all
+  - button "Copy the command": Copy
+  - status
   - heading "What happened" [level=3]
   - list:
     - listitem: "0:00 demo-clustera: the database does not answer"
@@ -28,17 +32,13 @@
     - listitem: "0:07 demo-clustera: ran rladmin recover all in pod/demo-clustera-0"
     - listitem: "0:08 demo-clustera: the database answers"
     - listitem: "0:08 demo-clustera: the shop works"
-  - heading "Shortest fix" [level=3]
-  - code: kubectl --context demo-clustera -n redis exec demo-clustera-0 -- rladmin recover all
-  - button "Copy the command": Copy
-  - status
   - heading "Findings" [level=3]
   - list:
     - listitem: "Owls: right. demo-clustera, Nobody ran rladmin."
     - listitem: "Foxes: wrong. demo-clusterb, The link is down."
   - heading "Next drill" [level=2]
-  - text: Incident
-  - combobox "Incident":
+  - text: Drill
+  - combobox "Drill":
     - option "The next unsolved one" [selected]
     - option "1. The morning after"
     - option "2. Spring cleaning"

@@ -12,8 +12,8 @@
   - heading "No drill is running" [level=2]
   - paragraph: A drill breaks the lab without saying how. You find the fault with kubectl, and fix it.
   - heading "Next drill" [level=2]
-  - text: Incident
-  - combobox "Incident":
+  - text: Drill
+  - combobox "Drill":
     - option "The next unsolved one" [selected]
     - option "1. The morning after"
     - option "2. Spring cleaning"

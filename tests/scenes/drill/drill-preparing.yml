@@ -9,5 +9,5 @@
       - /url: /admin
   - timer "Time"
 - main:
-  - heading "Preparing the incident" [level=2]
+  - heading "Preparing the drill" [level=2]
   - paragraph: This takes up to a minute. The clock starts afterwards.

@@ -10,7 +10,7 @@
   - timer "Time"
 - main:
   - heading "Given up after 0.5 s, without hints" [level=2]
-  - paragraph: "Incident 6: A busy day."
+  - paragraph: "Drill 6: A busy day."
   - heading "Outcome" [level=3]
   - paragraph: No damage was seen.
   - paragraph: All 4 acknowledged test writes were kept.
@@ -18,16 +18,16 @@
   - paragraph: "The memory limit of testdb in demo-clustera was lowered to 1MB, less than its data (scaled down for the lab: a real limit is at least 100MB). It evicts no keys, so it answered reads and rejected every write."
   - heading "In production" [level=3]
   - paragraph: PING passes on a full database. Probe with a write, alert at 80% of the limit, and give all clusters the same limit.
-  - heading "What happened" [level=3]
-  - list:
-    - listitem: "0:00 demo-clustera: the shop fails"
   - heading "Shortest fix" [level=3]
   - code: "kubectl --context demo-clustera -n redis patch redb testdb --type merge --patch 'spec: {memorySize: 256MB}'"
   - button "Copy the command": Copy
   - status
+  - heading "What happened" [level=3]
+  - list:
+    - listitem: "0:00 demo-clustera: the shop fails"
   - heading "Next drill" [level=2]
-  - text: Incident
-  - combobox "Incident":
+  - text: Drill
+  - combobox "Drill":
     - option "The next unsolved one" [selected]
     - option "1. The morning after"
     - option "2. Spring cleaning"

@@ -43,11 +43,11 @@
     - listitem:
       - time: 19:28:04
       - code: demo-clustera
-      - text: Story (demo-clustera) finished, by presenter
+      - text: Talk (demo-clustera) finished, by presenter
     - listitem:
       - time: 19:28:04
       - code
-      - text: Reset demo-clustera and demo-clusterb, by presenter (story)
+      - text: Reset demo-clustera and demo-clusterb, by presenter (talk)
     - listitem:
       - time: 19:28:03
       - code: demo-clusterb
@@ -71,11 +71,11 @@
     - listitem:
       - time: 19:28:03
       - code
-      - text: Resetting demo-clustera and demo-clusterb, by presenter (story)
+      - text: Resetting demo-clustera and demo-clusterb, by presenter (talk)
     - listitem:
       - time: 19:27:53
       - code: demo-clustera
-      - text: Repaired demo-clustera, by presenter (story)
+      - text: Repaired demo-clustera, by presenter (talk)
     - listitem:
       - time: 19:27:53
       - code: demo-clusterb
@@ -103,7 +103,7 @@
     - listitem:
       - time: 19:27:52
       - code: demo-clustera
-      - text: Repairing demo-clustera, by presenter (story)
+      - text: Repairing demo-clustera, by presenter (talk)
     - listitem:
       - time: 19:27:42
       - code: demo-clustera
@@ -111,7 +111,7 @@
     - listitem:
       - time: 19:27:42
       - code
-      - text: Set up the failover between demo-clustera and demo-clusterb, by presenter (story)
+      - text: Set up the failover between demo-clustera and demo-clusterb, by presenter (talk)
     - listitem:
       - time: 19:27:42
       - code: demo-clustera
@@ -127,11 +127,11 @@
     - listitem:
       - time: 19:27:42
       - code
-      - text: Setting up the failover between demo-clustera and demo-clusterb, by presenter (story)
+      - text: Setting up the failover between demo-clustera and demo-clusterb, by presenter (talk)
     - listitem:
       - time: 19:27:32
       - code: demo-clustera
-      - text: Finished breaking demo-clustera, by presenter (story)
+      - text: Finished breaking demo-clustera, by presenter (talk)
     - listitem:
       - time: 19:27:32
       - code: demo-clustera
@@ -279,4 +279,4 @@
     - listitem:
       - time: 19:26:54
       - code: demo-clustera
-      - text: Breaking demo-clustera, by presenter (story)
+      - text: Breaking demo-clustera, by presenter (talk)

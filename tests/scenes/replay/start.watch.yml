@@ -45,7 +45,7 @@
     - listitem:
       - time: 19:27:32
       - code: demo-clustera
-      - text: Finished breaking demo-clustera, by presenter (story)
+      - text: Finished breaking demo-clustera, by presenter (talk)
     - listitem:
       - time: 19:27:32
       - code: demo-clustera
@@ -193,7 +193,7 @@
     - listitem:
       - time: 19:26:54
       - code: demo-clustera
-      - text: Breaking demo-clustera, by presenter (story)
+      - text: Breaking demo-clustera, by presenter (talk)
 # drawn:
 #   A
 #   demo-clustera

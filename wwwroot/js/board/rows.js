@@ -96,7 +96,7 @@ function drawPips(pips, steps) {
     node.title = step.title;
     node.classList.toggle("done", step.isDone);
   });
-  pips.setAttribute("aria-label", `${steps.filter((step) => step.isDone).length} of ${steps.length} steps done`);
+  pips.setAttribute("aria-label", `${steps.filter((step) => step.isDone).length} of ${steps.length} done`);
 }
 
 /**

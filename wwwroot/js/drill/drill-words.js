@@ -22,13 +22,13 @@ export const VERDICT_SYMBOLS = new Map([["right", "✓"], ["incomplete", "◐"],
  * @returns {[string, string]} the page's headline and the sentence below it
  */
 export function leadOf(drill, isHidden, isTeam = false) {
-  if (drill.status === "preparing") return ["Preparing the incident", "This takes up to a minute. The clock starts afterwards."];
+  if (drill.status === "preparing") return ["Preparing the drill", "This takes up to a minute. The clock starts afterwards."];
   if (drill.status === "running") return [drill.symptom ?? "", isTeam ? TEAM_TASK : "Find the fault with kubectl, and fix it."];
   if (drill.debrief) {
     const { hintsUsed, incident, title } = drill.debrief, hints = hintsUsed === 0 ? "without hints" : `with ${count(hintsUsed, "hint")}`;
     const verb = VERBS[drill.status === "solved" ? drill.debrief.outcome ?? "solved" : drill.status];
     const note = noteOf(drill);
-    return [`${verb} ${duration(drill.seconds * 1000)}, ${hints}`, `Incident ${incident}: ${title}. ${note}`.trim()];
+    return [`${verb} ${duration(drill.seconds * 1000)}, ${hints}`, `Drill ${incident}: ${title}. ${note}`.trim()];
   }
   if (drill.error) return ["The drill could not start", drill.error];
   if (isHidden) return ["The cause is hidden", "When a shop misbehaves, find out why, and submit your team's finding."];

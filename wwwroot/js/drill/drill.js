@@ -23,7 +23,7 @@ const POLL_MS = 500;
 
 /** @param {string} id */
 const part = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
-const diagram = createDiagram(part("diagram")), finding = createFindingForm(rememberFinding), incident = createSelect("Incident");
+const diagram = createDiagram(part("diagram")), finding = createFindingForm(rememberFinding), incident = createSelect("Drill");
 const startButton = el("button.button", { type: "button" }), resetButton = el("button.button", { type: "button" }, "Reset the lab");
 /** @type {Drill | null} */
 let drill = null;

@@ -26,7 +26,7 @@ export async function showEarlierDebrief(id, { headline, lead, debrief }) {
     lead.replaceChildren(`${response.sentence} `, back);
     return;
   }
-  setText(headline, `Incident ${response.body.incident}: ${response.body.title}`);
+  setText(headline, `Drill ${response.body.incident}: ${response.body.title}`);
   lead.replaceChildren("This is the debrief of a drill that has ended. ", back);
   debrief.replaceChildren(...debriefParts(response.body));
   debrief.hidden = false;

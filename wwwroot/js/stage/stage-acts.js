@@ -18,7 +18,7 @@ const SUMMARIES = {
   reset: "everything returns to its initial state.",
 };
 const ACTS = Object.keys(TITLES);
-const SIGN_IN = "The clicker cannot control the story from this browser. Sign in at /admin here, or click into the console.";
+const SIGN_IN = "The clicker cannot control the talk from this browser. Sign in at /admin here, or click into the console.";
 export const CLOSING_CAPTION = { act: "closing", title: "Takeaways", headline: "Three things to take home", text: "" };
 export const NO_SCENE = { act: null, closing: false, lesson: null, slide: null };
 const SIGN_IN_MS = 6000, WAIT_MS = 4000;

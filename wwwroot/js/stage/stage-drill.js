@@ -63,7 +63,7 @@ export function createStageDrill(diagram) {
       if (performance.now() - polledAt > 0.8 * POLL_MS) void poll();
 
       const answered = notice || `${answeredWords(round?.teams ?? 0)}${round?.open ? " Key A reveals the answer." : ""}`;
-      if (drill?.status === "preparing") return ["Drill", "Preparing the incident."];
+      if (drill?.status === "preparing") return ["Drill", "Preparing the drill."];
       // The symptom is that of the start. The diagram shows the present, which the team's commands may have changed.
       if (drill?.status === "running") return [`Drill ${clockOf(drill.seconds)}`, `First alert: ${drill.symptom} ${answered}`];
       if (drill?.restoring) return [drill.status === "solved" ? "Solved" : "Drill over", "Restoring the lab. Key A shows the answer."];

@@ -14,7 +14,7 @@ internal sealed record TeamAccess(string Address, string? PortForward)
     [
         "Open the address, and sign in with the passcode.",
         "Under *Connect kubectl*, press *Download the kubeconfig*.",
-        "Paste the `KUBECONFIG` line into a new terminal, and follow the steps on the page.",
+        "Paste the `KUBECONFIG` line into a new terminal, and follow the guide on the page.",
     ];
 
     public static TeamAccess Create(TeamGateway? gateway, Team team) => gateway is null

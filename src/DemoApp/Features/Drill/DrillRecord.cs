@@ -96,7 +96,7 @@ internal sealed record DrillRecord(string Id, int Incident, Setup Setup, Script 
             {
                 return Script.Hints;
             }
-            var text = $"{string.Join(' ', Detours.Select(step => step.Text))} Then fix the incident itself. {Script.Fix.Text}";
+            var text = $"{string.Join(' ', Detours.Select(step => step.Text))} Then fix the fault itself. {Script.Fix.Text}";
             var commands = Detours.Append(Script.Fix).SelectMany(step => step.Commands).Distinct();
             return [Script.Question, Script.Clue, new(text, [.. commands])];
         }

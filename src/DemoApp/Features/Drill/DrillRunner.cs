@@ -51,7 +51,7 @@ internal sealed class DrillRunner(
             await check.RunAsync(ct);
             var scene = new Scene(drill.Setup, states.Current);
             var symptom = scene.Do((_, token) => WaitForSymptomAsync(drill, check, token));
-            await steps.RunAsync([.. Incidents.Find(drill.Incident).Steps(scene), symptom], "the incident had no effect on the shop", ct);
+            await steps.RunAsync([.. Incidents.Find(drill.Incident).Steps(scene), symptom], "the fault had no effect on the shop", ct);
             store.Update(drill.Id, stored => StartClock(stored, check));
         }
 

@@ -38,7 +38,7 @@ internal sealed record Incident(int Number, string Title)
 
     public string? WhyUnavailable(ObservedState world) =>
         NeedsCalico && FederationProviders.Of(world)?.Product != FederationProduct.Calico
-            ? $"Incident {Number} needs the default of Lab:Federation." : null;
+            ? $"Drill {Number} needs the default of Lab:Federation." : null;
 }
 
 /// <summary>What an incident takes out. Each value includes those before it.</summary>

@@ -196,7 +196,7 @@ internal static class Incidents
         {
             return null;
         }
-        return $"There is no incident {number}. Use a number from 1 to {All.Length}.";
+        return $"There is no drill {number}. Use a number from 1 to {All.Length}.";
     }
 
     /// <summary>Returns the easiest unsolved incident, or a random one once all that the lab can run are solved.</summary>

@@ -44,7 +44,7 @@ internal static class StepConditions
 
     private static IEnumerable<StepCondition> ListConnect(ProgressRecord record, TeamFacts facts)
     {
-        yield return new(record.HasConnected || facts.SeesKubectl, "This lab cannot see kubectl's calls. Go on with the next step.");
+        yield return new(record.HasConnected || facts.SeesKubectl, "This lab cannot see kubectl's calls, so just go on.");
         yield return new(
             record.HasConnected, "No kubectl has called this lab. Set KUBECONFIG in the terminal that runs your commands.",
             HandoutCommands.Connect());
@@ -148,7 +148,7 @@ internal static class StepConditions
 
     private static IEnumerable<StepCondition> ListDrill(bool isPlayed, TeamFacts facts)
     {
-        yield return new(isPlayed || !facts.Drill.NeedsReset, "The last drill has left its incident in the lab. Press Start over.");
+        yield return new(isPlayed || !facts.Drill.NeedsReset, "The last drill has left the lab broken. Press Start over.");
         yield return new(isPlayed, "No drill is running. Start one on the page /drill.");
     }
 

@@ -66,7 +66,7 @@ internal sealed record ClusterSettings(string Section)
             {
                 return null;
             }
-            return $"DemoApp acts on namespace {NamespaceOrDefault} of {Name}, but its context has namespace {ContextNamespace}.";
+            return $"DemoApp works in namespace {NamespaceOrDefault} of {Name}, but its context has namespace {ContextNamespace}.";
         }
     }
 

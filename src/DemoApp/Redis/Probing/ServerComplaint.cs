@@ -74,7 +74,7 @@ internal static class ServerComplaint
     public static PingResult SpeaksHttp { get; } = new(TestdbStatus.Refused, null, "answers in HTTP, as a web server or a router does")
     {
         Talks = true,
-        Remedy = "Use the database's own address and port. An ingress or an OpenShift route carries Redis only with TLS passthrough.",
+        Remedy = "Use the database's own address and port. An ingress or an OpenShift Route carries Redis only with TLS passthrough.",
     };
 
     public static PingResult RuledOutNode(string rule) =>

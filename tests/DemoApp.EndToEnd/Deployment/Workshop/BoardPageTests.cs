@@ -49,7 +49,7 @@ public sealed class BoardPageTests
         Assert.DoesNotContain(await page.FindFaultsAsync(), fault => !fault.Contains("This is the lab of", StringComparison.Ordinal));
 
         await Expect(page.Locator("#debrief")).ToBeHiddenAsync();
-        await page.GetByRole(AriaRole.Button, new() { Name = "Debrief" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Class results" }).ClickAsync();
         await Expect(page.Locator("#debrief h2")).ToHaveCountAsync(3);
         await Expect(page.Locator("#debrief p").First).ToHaveTextAsync("No team has got this far yet.");
         await Expect(page.Locator("#debrief p").Last).ToBeInViewportAsync(new() { Ratio = 1 });

@@ -35,8 +35,8 @@ public sealed class LanesTests
         Assert.Equal(
             [
                 "a fails: failed, an unexpected error [quoted: no quorum]",
-                "b waits: pending, stopped, because a step in a failed",
-                "c waits: pending, stopped, because a step in a failed",
+                "b waits: pending, stopped, because the work in a failed",
+                "c waits: pending, stopped, because the work in a failed",
                 "d is independent: succeeded, done",
             ],
             reports);

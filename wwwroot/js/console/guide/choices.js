@@ -5,8 +5,8 @@ import { currentAct, isActiveStory } from "../../shared/story.js";
 
 /** @import { Feed, Story } from "../../../../tests/checks/types/api.js" */
 /**
- * "more" is the whole list, where the guide is otherwise a strip. "checklist" is the rehearsal's panel after a rehearsal.
- * @typedef {"more" | "other" | "rehearsal" | "checklist"} Panel
+ * "more" is the whole list, where the guide is otherwise a strip. "checklist" is the panel "present" after a rehearsal.
+ * @typedef {"more" | "other" | "present" | "checklist" | "teach" | "test"} Panel
  */
 /**
  * @typedef {object} Choices
@@ -45,7 +45,8 @@ export function updateChoices(choices, feed, { story, isOnTop }) {
   if (isActiveStory(story)) next.hasSeenRehearsal = Boolean(story?.story.rehearsal);
 
   if (!guide?.offersStory) {
-    if (next.panel === "rehearsal" || next.panel === "checklist") next.panel = null;
+    // The foot offers the four uses only while a talk can start.
+    if (next.panel !== "more" && next.panel !== "other") next.panel = null;
   } else if (next.hasSeenRehearsal) {
     next.hasSeenRehearsal = false;
     if (story?.story.verdict.length) next.panel = "checklist";

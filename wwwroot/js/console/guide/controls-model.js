@@ -25,7 +25,7 @@ export function controlsOf(feed, { story }, { isStrip }) {
   return {
     progress: progressOf(feed, guide),
     commands: { outside: [], folded: feed.outage.screen === "Live" ? guide.next.kubectl : [] },
-    foot: { offersStory, startOver, unfinished: story && needsAttention(story, feed) ? `The story ended early. ${story.result}` : "" },
+    foot: { offersStory, startOver, unfinished: story && needsAttention(story, feed) ? `The talk ended early. ${story.result}` : "" },
   };
 }
 

@@ -17,7 +17,7 @@ import { setPress } from "../common/buttons.js";
  *   `links` stand beside the first heading, or in a strip after the panel.
  */
 export function createEntryList(host, { panel, links, onSelect }) {
-  const steps = el("ol.entries", { "aria-label": "Steps" }), lessons = el("ol.entries", { "aria-label": "Lessons" });
+  const steps = el("ol.entries", { "aria-label": "Outline" }), lessons = el("ol.entries", { "aria-label": "Lessons" });
   const stepsHeading = el("p.entries-heading", { hidden: true }, "The outage");
   const lessonsHeading = el("p.entries-heading", { hidden: true }, "Lessons"), withoutEntry = el("div.without-entry", {}, panel);
   const list = el("div.entry-list", {}, stepsHeading, steps, lessonsHeading, lessons);

@@ -1,10 +1,11 @@
 // @ts-check
-// The foot of the guide, which never scrolls: the talk's start and Start over. It opens the panels that take the list's place.
+// The foot of the guide, which never scrolls: the four uses, the talk's start and Start over. Its panels take the list's place.
 import { el, setNotice, setText } from "../../shared/dom.js";
 import { setPress } from "../common/buttons.js";
 import { controls } from "../common/connection.js";
 import { createOtherActions } from "../operations/other-actions.js";
 import { createStartPanel } from "../talk/start-panel.js";
+import { createUses } from "./uses.js";
 
 /** @import { Action } from "../../../../tests/checks/types/api.js" */
 /** @import { Controls } from "./controls-model.js" */
@@ -16,13 +17,16 @@ import { createStartPanel } from "../talk/start-panel.js";
  */
 export function createFoot({ onAction, onCommand, onChoice, explanations }) {
   const start = createStartPanel(), other = createOtherActions({ explanations });
+  const uses = createUses({ onSelect: (panel) => onChoice({ panel }) });
   const toMore = el("button.text-button.to-more", { type: "button", onclick: () => open("more") });
   const back = createButton("Back to the guide", () => open(null));
-  const toOther = createButton("Other failures…", () => open("other")), toRehearsal = createButton("Rehearsal…", () => open("rehearsal"));
+  const toOther = createButton("Other failures…", () => open("other"));
   const startOver = createButton("Start over"), startOverGroup = controls("div", startOver);
   const pause = createButton(""), pauseGroup = controls("div", pause);
   const unfinished = el("p.act-error.story-bar", { hidden: true });
-  const row = el("div.button-row.guide-buttons", {}, back, toOther, toRehearsal, startOverGroup, pauseGroup);
+  const row = el("div.button-row.guide-buttons", {}, back, toOther, startOverGroup, pauseGroup);
+  const { toTry, toPresent, others } = uses.buttons;
+  const buttons = el("div.foot-buttons", {}, toMore, toTry, row, toPresent, start.buttons, others);
 
   /** The pressed button disappears, so the focus moves to the one that leads back. @param {import("./choices.js").Panel | null} panel */
   function open(panel) {
@@ -31,17 +35,15 @@ export function createFoot({ onAction, onCommand, onChoice, explanations }) {
   }
 
   return {
-    panels: [unfinished, other.element, start.panel],
-    elements: [start.notes, el("div.foot-buttons", {}, toMore, start.buttons, row)],
+    panels: [unfinished, other.element, start.panel, ...uses.panels],
+    elements: [start.notes, buttons],
     closePanel: () => open(null),
     /** @param {GuideModel} model @param {Controls["foot"]} foot @param {import("../../shared/api.js").Invitation | null} invitation */
     show({ feed, mode, layout: { panel, isStrip, filled } }, { offersStory, startOver: reset, toggle, unfinished: notice }, invitation) {
-      const hasList = !isStrip && (panel === null || panel === "more");
       toMore.hidden = !isStrip;
       setText(toMore, mode === "talk" ? "Notes and more" : "Lessons and more");
-      back.hidden = panel === null;
-      toOther.hidden = !hasList;
-      toRehearsal.hidden = !hasList || !offersStory;
+      back.hidden = panel !== "more" && panel !== "other";
+      toOther.hidden = isStrip || panel === "other";
       startOverGroup.hidden = reset === null;
       setPress(startOver, reset && (() => {
         onChoice({ panel: null });
@@ -51,9 +53,10 @@ export function createFoot({ onAction, onCommand, onChoice, explanations }) {
       setText(pause, toggle === "resume" ? "Resume" : "Pause");
       setPress(pause, toggle && (() => onCommand(toggle)));
 
-      start.panel.hidden = panel !== "rehearsal" && panel !== "checklist";
+      uses.show(panel, { isOffered: offersStory && !isStrip && panel !== "other", hasDrills: feed.mode === "lab" });
+      start.panel.hidden = panel !== "present" && panel !== "checklist";
       start.notes.hidden = start.buttons.hidden = !offersStory || panel === "other";
-      if (offersStory) start.show(feed, { filled, isStrip, invitation });
+      if (offersStory) start.show(feed, { filled, invitation });
       else start.clear();
       other.setOpen(panel === "other");
       other.show(feed);

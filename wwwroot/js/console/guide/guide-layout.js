@@ -9,7 +9,7 @@
  */
 
 /** @type {Record<Panel, Filled | null>} */
-const FILLED_IN_PANEL = { more: null, other: "form", rehearsal: "rehearse", checklist: "talk" };
+const FILLED_IN_PANEL = { more: null, other: "form", present: "rehearse", checklist: "talk", teach: null, test: null };
 
 /** @param {{ hiddenMode?: boolean }} feed @param {import("./model.js").Browser} browser @param {boolean} hasButton @returns {Layout} */
 export function layoutOf({ hiddenMode }, { choices, isPresenter, isOnTop }, hasButton) {

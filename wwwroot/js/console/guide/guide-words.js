@@ -1,5 +1,6 @@
 // @ts-check
 // Chooses the words of the guide's open entry, and the list around it. Pure.
+import { isStarting } from "../../shared/words.js";
 
 /** @import { Feed, GuideEntry } from "../../../../tests/checks/types/api.js" */
 /** @import { Browser, Room } from "./model.js" */
@@ -34,7 +35,7 @@ function captionOf({ clusters, outage }, { caption, lesson, ending, waits }, adv
   if (waits !== "" && ending.takeaways.length > 0) return { headline, text: waits };
   // After a story, a lesson or a restart, the caption is about something later than this outage.
   const isLatest = ending.story === null && clusters.some(({ diagnosis: { incident } }) => incident?.beganAt === ending.beganAt);
-  if (isLatest) return { headline, text: caption.text };
+  if (isLatest && !clusters.some(isStarting)) return { headline, text: caption.text };
   return { headline, text: ending.recovery ? `${ending.cluster} lost all its database pods.` : "" };
 }
 

@@ -28,7 +28,7 @@ export function createNextAction({ onPress }) {
 
   /** @param {GuideModel["feed"]} feed @param {Controls["progress"]} shown */
   function showProgress(feed, shown) {
-    result.show(shown.result, feed.operations, false);
+    result.show(shown.result, feed, false);
     showSteps(steps, shown.steps);
     progress.hidden = shown.result === null && shown.steps.length === 0;
     setSentence(limit, limitNote(shown.limited, feed.operations, feed.stop));

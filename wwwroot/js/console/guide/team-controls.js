@@ -63,7 +63,7 @@ export function createTeamControls(hosts, { onChoice }) {
       setNotice(toDrills, team.drillLink);
       for (const button of [copy, toDrills]) setFilled(button, layout.filled === "next");
       setNotice(after, team.after && `Afterwards: ${team.after}`);
-      reset.show(team.reset, feed.operations, false);
+      reset.show(team.reset, feed, false);
 
       keyed(results, team.results.map(({ path }) => path), (path) => el("li", {}, el("a", { href: rooted(path), target: "_blank" })))
         .forEach(({ node }, i) => setText(node.firstChild, team.results[i].text));

@@ -55,7 +55,7 @@ export function createActPanel(act) {
     const shown = latest?.status === "running" || done ? latest : null;
     // A result from another cluster would look like the result of this button.
     const isRelevant = latest !== null && (shown !== null || isInClusters(latest, request));
-    result.show(isRelevant ? latest : null, feed.operations, isRelevant && request !== null && !isAbout(latest, request));
+    result.show(isRelevant ? latest : null, feed, isRelevant && request !== null && !isAbout(latest, request));
 
     hint.hidden = request !== null || shown !== null;
     setSentence(hint, choices.hint?.() ?? "");
@@ -85,5 +85,5 @@ function planTitle(isOutdated, refused) {
 /** @param {Operation} operation */
 function stepsTitle({ status, steps }) {
   const over = steps.filter((step) => step.status === "succeeded" || step.status === "skipped").length;
-  return status === "succeeded" ? "What happened" : `Steps: ${over} of ${steps.length} done`;
+  return status === "succeeded" ? "What happened" : `Progress: ${over} of ${steps.length} done`;
 }

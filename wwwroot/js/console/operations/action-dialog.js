@@ -43,7 +43,8 @@ export function createActionDialog({ onToggle, warning = "" }) {
   async function startOrAsk(action) {
     const chosen = await choose(action);
     const isReset = action.request.kind === "reset";
-    const isRoutine = isLab && !warning && !(isReset && isUnderWay) && chosen.plan !== null && !chosen.plan.warnings?.length;
+    const isHarmless = chosen.planned.ok && chosen.planned.body.allowed && !chosen.planned.body.warnings?.length;
+    const isRoutine = isLab && !warning && !(isReset && isUnderWay) && isHarmless;
     const response = isRoutine ? await startOperation(chosen.request) : null;
     if (response?.ok) return response.body.id ?? null;
     if (isAbandoned) return null;
@@ -51,6 +52,7 @@ export function createActionDialog({ onToggle, warning = "" }) {
     setText(title, action.label);
     setText(confirm, isReset ? action.label : action.name);
     planner.forget();
+    planner.showResponse(request, chosen.planned);
     planner.onChoice();
     if (response) setNotice(planner.error, response.sentence);
     document.body.append(dialog);
@@ -80,11 +82,10 @@ export function createActionDialog({ onToggle, warning = "" }) {
   };
 }
 
-/** Returns the first of the action's requests that is allowed, with its plan. @param {Action} action */
+/** Returns the action's fallback if only that is allowed, and otherwise its request, each with its plan. @param {Action} action */
 async function choose({ request, fallback }) {
-  for (const candidate of fallback ? [request, fallback] : [request]) {
-    const { ok, body: plan } = await planOperation(candidate);
-    if (ok && plan?.allowed) return { request: candidate, plan };
-  }
-  return { request, plan: null };
+  const planned = await planOperation(request);
+  if ((planned.ok && planned.body.allowed) || !fallback) return { request, planned };
+  const second = await planOperation(fallback);
+  return second.ok && second.body.allowed ? { request: fallback, planned: second } : { request, planned };
 }

@@ -4,7 +4,7 @@ import { planOperation, startOperation } from "../../shared/api.js";
 import { el, sentence, setNotice } from "../../shared/dom.js";
 import { createGuard } from "./act-guard.js";
 
-/** @import { Feed, OperationRequest, Plan } from "../../../../tests/checks/types/api.js" */
+/** @import { Call, Feed, OperationRequest, Plan } from "../../../../tests/checks/types/api.js" */
 
 const DEBOUNCE_MS = 150;
 
@@ -67,7 +67,11 @@ export function createPlanner(name, { request, onPlan, render }) {
     if (body === null) return showPlan({ allowed: false });
     const { signal } = (planning = new AbortController());
     const response = await planOperation(body, signal);
-    if (signal.aborted) return;
+    if (!signal.aborted) showResponse(body, response);
+  }
+
+  /** @param {OperationRequest} body @param {Awaited<Call<Plan>>} response */
+  function showResponse(body, response) {
     plannedRequest = JSON.stringify(body);
     showPlan(response.ok ? response.body : { allowed: false, reasons: [response.sentence] });
   }
@@ -112,7 +116,7 @@ export function createPlanner(name, { request, onPlan, render }) {
   }
 
   return {
-    guard: guard.element, error, reasons, effects, observe, onChoice, forget, start, canStart,
+    guard: guard.element, error, reasons, effects, observe, onChoice, forget, showResponse, start, canStart,
     isRefused: () => plan?.allowed === false && !plan.confirm,
     needsConfirmation: () => plan?.allowed === false && Boolean(plan.confirm),
     /** Returns whether the lists still show the plan of an earlier choice. */

@@ -1,4 +1,4 @@
-// Shows an operation's result at the button that started it, with Cancel while it runs and Undo while that is possible.
+// Shows an operation's result at the button that started it, with Cancel and Undo while they can change something.
 import { cancelOperation, planUndo, undoOperation } from "../../shared/api.js";
 import { controls } from "../common/connection.js";
 import { el, setNotice, setSentence, setText } from "../../shared/dom.js";
@@ -23,7 +23,7 @@ export function createResultLine() {
   return {
     element,
     /** `operation` may be null. If `named` is set, the result names it, because the button above would start another. */
-    show(operation, operations, named) {
+    show(operation, { operations, outage }, named) {
       if (operation?.id !== shown?.id) setNotice(error, null);
       shown = operation;
       element.hidden = operation === null;
@@ -31,9 +31,9 @@ export function createResultLine() {
       // A rehearsal can succeed and still find that the stage is not ready.
       element.dataset.status = operation.story?.verdict.some(({ ok }) => ok !== true) ? "open" : operation.status;
       title.hidden = !named || operation.status === "running";
-      setSentence(title, `Earlier: ${operation.verbs.title}`);
+      setSentence(title, `Latest: ${operation.verbs.title}`);
       setSentence(words, resultSentence(operation, operations));
-      cancelling.hidden = operation.status !== "running";
+      cancelling.hidden = !outage.guide?.cancellable.includes(operation.id);
       undo.show(operation.undo ? operation.id : null);
     },
   };

@@ -1,10 +1,11 @@
 // @ts-check
-// The ways to start a story. Everything that has a good default is in a panel of its own.
+// The ways to start a story. The talk's button is in the guide's foot, and all else in the panel "Present it".
 import { el, sentence, setSentence } from "../../shared/dom.js";
 import { rooted } from "../../shared/root.js";
 import { setFilled } from "../common/buttons.js";
 import { controls } from "../common/connection.js";
 import { createChoices, createSelect } from "../common/form-fields.js";
+import { nameManualPage } from "../common/manual-page.js";
 import { createPlanner } from "../operations/planner.js";
 import { createResultLine } from "../operations/result-line.js";
 import { latestOf } from "../operations/results.js";
@@ -34,13 +35,13 @@ export function createStartPanel() {
   const result = createResultLine(), verdict = createVerdict();
 
   const stage = el("a", { target: "_blank" }, "Open the stage"), phones = el("span");
-  const panel = el("div.guide-panel", {}, el("h2", {}, "Rehearsal and choices"), result.element, verdict.element,
+  const panel = el("div.guide-panel", {}, el("h2", {}, "Before the talk"), result.element, verdict.element,
+    el("p.start-hint", {}, "The talk takes 5 to 20 minutes, and tells you what to say. ", stage, " on the projector. ", phones),
     controls("div.button-row", rehearse, el("p.small.soft", {}, "checks your setup in about a minute")),
-    cluster.element, el("h3", {}, "When it plays by itself"), mode.element, pause.element,
-    el("details.fold", {}, el("summary", {}, "What will happen in the talk"), planner.effects));
-  const notes = el("div.start", {},
-    el("p.start-hint.small.soft", {}, "The talk takes 5 to 20 minutes, and tells you what to say. ", stage, " on the projector. ", phones),
-    real, warnings, planner.reasons, planner.error, question);
+    cluster.element, el("details.fold", {}, el("summary", {}, "What will happen in the talk"), planner.effects),
+    el("h3", {}, "Without a presenter"), mode.element, pause.element, controls("div.button-row", play),
+    nameManualPage("speaker-notes.md"));
+  const notes = el("div.start", {}, real, warnings, planner.reasons, planner.error, question);
   /** @type {Feed} */
   let feed;
 
@@ -70,7 +71,7 @@ export function createStartPanel() {
   function render() {
     const latest = latestOf("story", feed.operations);
     // The guide's foot reports on a story that has left something behind.
-    result.show(latest?.undo ? null : latest, feed.operations, false);
+    result.show(latest?.undo ? null : latest, feed, false);
     verdict.show(latest);
     real.hidden = feed.mode !== "real";
     setSentence(real, `These clusters are real: the talk deletes the database's pods in ${cluster.value()}.`);
@@ -80,16 +81,15 @@ export function createStartPanel() {
 
   return {
     notes,
-    buttons: controls("div.button-row", talk, play),
+    buttons: controls("div.button-row", talk),
     panel,
     /** Drops the last refusal, which would show for a moment when the buttons return. */
     clear: planner.forget,
-    /** @param {Feed} next @param {{ filled: string | null, isStrip: boolean, invitation: Invitation | null }} state */
-    show(next, { filled, isStrip, invitation }) {
+    /** @param {Feed} next @param {{ filled: string | null, invitation: Invitation | null }} state */
+    show(next, { filled, invitation }) {
       feed = next;
       setFilled(talk, filled === "talk");
       setFilled(rehearse, filled === "rehearse");
-      play.hidden = isStrip;
       setSentence(phones, invitation && phonesHint(invitation));
       // Without phones, the room sees the shop only if the stage shows it.
       stage.href = rooted(invitation?.startWith.length ? "/stage?shop" : "/stage");

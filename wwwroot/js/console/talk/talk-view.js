@@ -9,7 +9,7 @@ import { createTalkClock } from "./talk-clock.js";
 export function createTalkView({ notes, onCommand }) {
   const act = el("span", { "aria-current": "step" }), position = el("span.soft"), clock = createTalkClock(), say = el("div.talk-say");
   const pause = el("button.button-quiet", { type: "button", onclick: () => onCommand(isPaused ? "resume" : "pause") });
-  const stop = el("button.button-quiet", { type: "button", "aria-label": "Stop the story", onclick: () => onCommand("stop") }, "Stop");
+  const stop = el("button.button-quiet", { type: "button", "aria-label": "Stop the talk", onclick: () => onCommand("stop") }, "Stop");
   const replay = el("a", { href: rooted("/replay"), target: "_blank" }, "the replay"), preview = el("div.talk-preview");
   const more = el("details.fold.talk-more", {}, el("summary", {}, "Pause, stop, clock and notes"),
     controls("div.button-row", pause, stop, clock.button), el("p.small.soft", {}, "Keep ", replay, " open as a fallback."),

@@ -53,7 +53,7 @@ internal sealed class Lane(
             {
                 // The step stays unfinished, so that it is not taken as done after a restart.
                 failures.Stop(cluster, cause: failedLane);
-                step.Report(StepStatus.Pending, StepProgress.Waits($"stopped, because a step in {failedLane} failed"));
+                step.Report(StepStatus.Pending, StepProgress.Waits($"stopped, because the work in {failedLane} failed"));
                 return;
             }
 

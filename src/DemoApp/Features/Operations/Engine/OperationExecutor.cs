@@ -93,7 +93,7 @@ internal sealed partial class OperationExecutor(
             if (!failures.IsEmpty)
             {
                 Log.Failed(logger, execution.Id, string.Join("; ", failures));
-                return "skipped: an earlier step failed";
+                return "skipped after an earlier failure";
             }
 
             log.UpdateIfRunning(execution.Id, operation => End(operation, OperationStatus.Succeeded, "", execution));

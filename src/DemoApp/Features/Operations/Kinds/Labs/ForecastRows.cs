@@ -10,7 +10,7 @@ namespace DemoApp.Features.Operations.Kinds.Labs;
 /// </summary>
 internal sealed class ForecastRows(StepContext context)
 {
-    private static readonly StepProgress HandedOver = StepProgress.Skipped("left to the last step");
+    private static readonly StepProgress HandedOver = StepProgress.Skipped("left to the end");
 
     private readonly OperationLog log = context.Get<OperationLog>();
 

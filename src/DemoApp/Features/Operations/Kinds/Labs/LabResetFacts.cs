@@ -14,7 +14,7 @@ internal static class LabResetFacts
     /// <returns>Sentences that each begin with a space; empty for a reset that did none of this.</returns>
     public static string Describe(Operation operation) => string.Concat(
     [
-        .. DrillRestored.In(operation).Select(_ => " Took back the drill's incident, and the changes during the drill."),
+        .. DrillRestored.In(operation).Select(_ => " Took back the drill's fault, and the changes during the drill."),
         .. Restored.In(operation).Select(objects => $" Restored {Wording.List(objects)}."),
         .. Deleted.In(operation).Select(objects => $" Deleted {Wording.List(objects)}."),
         DescribeUnplannedSteps(operation),
@@ -24,6 +24,6 @@ internal static class LabResetFacts
     private static string DescribeUnplannedSteps(Operation operation)
     {
         var names = operation.Steps.Where(step => step is { Role: StepRole.Idle, Status: StepStatus.Succeeded }).Select(step => step.Name);
-        return LabReset.IsPartOf(operation) && names.Any() ? $" It also took steps beyond its plan: {string.Join("; ", names)}." : "";
+        return LabReset.IsPartOf(operation) && names.Any() ? $" It also went beyond its plan: {string.Join("; ", names)}." : "";
     }
 }

@@ -10,7 +10,7 @@ internal static class LabResetPlan
     public static ImmutableArray<PlanLine> DuringDrill { get; } =
     [
         "Ends the drill, which counts as giving up.",
-        "Takes back its incident, and deletes the objects that were created during the drill.",
+        "Takes back its fault, and deletes the objects that were created during the drill.",
         "Brings the lab's own objects back to their first state. The shop keeps its data.",
     ];
 

@@ -66,7 +66,7 @@ public sealed class LabResetActionTests(RunningApplication program) : IClassFixt
         try
         {
             await lanes.RunAsync(interruption.Token);
-            End(OperationStatus.Failed, "skipped: an earlier step failed");
+            End(OperationStatus.Failed, "skipped after an earlier failure");
         }
         catch (OperationCanceledException)
         {

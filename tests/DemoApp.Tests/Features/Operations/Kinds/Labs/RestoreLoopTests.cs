@@ -61,7 +61,7 @@ public sealed class RestoreLoopTests(RunningApplication program) : IClassFixture
         await loop.RunAsync((isDue, ct) => ++passes == 2 ? RerouteAsync(isDue, ct) : Task.FromResult(StepProgress.Done(null)), Ct);
 
         var ended = log.Find("1")! with { Status = OperationStatus.Succeeded, FinishedAt = world.Now.AddSeconds(1) };
-        Assert.Equal($"Reset in 1 s. It also took steps beyond its plan: {A}: patch ConfigMap demoapp-route.", ended.Result);
+        Assert.Equal($"Reset in 1 s. It also went beyond its plan: {A}: patch ConfigMap demoapp-route.", ended.Result);
     }
 
     private async Task<StepProgress> RerouteAsync(bool isRoundDue, CancellationToken ct)

@@ -1,0 +1,155 @@
+# header: as in console/start
+- main:
+  - region "Guide":
+    - group "The guide's text":
+      - heading "Before the talk" [level=2]
+      - status: "✓ Rehearsed in 18 s: ready for the stage."
+      - heading "Rehearsal checklist" [level=3]
+      - list:
+        - listitem: "passed: Phones can open the address on the stage, unless the Wi-Fi isolates clients. Try it with one phone."
+        - listitem: "passed: The stage page is open (1280 × 720)."
+        - listitem: "passed: A passcode is set."
+        - listitem: "passed: Operations are stored, and continue after a restart."
+        - listitem: "passed: All six acts worked: Break 0.8 s, Watch 7.5 s, Fail over 1.9 s, Repair 2.1 s, Reset 4.4 s."
+      - paragraph:
+        - text: The talk takes 5 to 20 minutes, and tells you what to say.
+        - link "Open the stage":
+          - /url: /stage
+        - text: on the projector. It shows the QR code for the phones.
+      - group:
+        - button "Rehearse"
+        - paragraph: checks your setup in about a minute
+      - text: Break
+      - combobox "Break":
+        - option "demo-clustera" [selected]
+        - option "demo-clusterb"
+      - group: What will happen in the talk
+      - heading "Without a presenter" [level=3]
+      - group "Play":
+        - text: Play
+        - radio "Once" [checked]
+        - text: Once
+        - radio "On a loop"
+        - text: On a loop
+      - text: Pause
+      - combobox "Pause":
+        - option "5 s between acts"
+        - option "10 s between acts" [selected]
+        - option "20 s between acts"
+        - option "30 s between acts"
+        - option "1 min between acts"
+      - group:
+        - button "Play by itself"
+      - paragraph:
+        - text: The page
+        - code: docs/speaker-notes.md
+        - text: has all that you need.
+    - button "Try it"
+    - button "Other failures…"
+    - group:
+      - button "Start over"
+    - button "Present it"
+    - group:
+      - button "Start the talk"
+    - button "Teach with it"
+    - button "Test your service"
+    - paragraph: The shop depends on its database.
+  - region "Live state":
+    - tabpanel "Overview":
+      - list:
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "Replication between demo-clustera and demo-clusterb: lag 1 ms."
+      - group "demo-clustera":
+        - link "Open shop":
+          - /url: /sites/demo-clustera
+          - text: Shop
+        - group:
+          - button "Fail over" [disabled]
+          - button "Repair" [disabled]
+          - button "Break"
+      - group "demo-clusterb":
+        - link "Open shop":
+          - /url: /sites/demo-clusterb
+          - text: Shop
+        - group:
+          - button "Fail over" [disabled]
+          - button "Repair" [disabled]
+          - button "Break"
+      - paragraph: "$ kubectl get rec # the Redis Enterprise cluster in demo-clustera"
+      - region "The rec of the outage's cluster":
+        - table:
+          - rowgroup:
+            - row "NAME NODES VERSION STATE SPEC STATUS AGE":
+          - rowgroup:
+            - row "demo-clustera 3 7.22.0-28 Running Valid 30s":
+      - paragraph: "$ kubectl get pods # only the database's pods"
+      - region "The pods of the outage's cluster":
+        - table:
+          - rowgroup:
+            - row "NAME READY STATUS RESTARTS AGE":
+          - rowgroup:
+            - row "demo-clustera-0 2/2 Running 0 22s":
+            - row "demo-clustera-1 2/2 Running 0 16s":
+            - row "demo-clustera-2 2/2 Running 0 15s":
+      - list:
+        - listitem: "Shop in demo-clustera: 200 for 12 s."
+        - listitem: "Database in demo-clustera: serving for 10 s."
+  - region "The shop's page":
+    - combobox "The shop of":
+      - option "demo-clustera" [selected]
+      - option "demo-clusterb"
+    - button "Refresh"
+    - iframe
+  - paragraph: 1 attendee sees the shop
+  - group:
+    - text: Auto-refresh phones
+    - combobox "Auto-refresh phones":
+      - option "off" [selected]
+      - option "every second"
+      - option "every 2 s"
+      - option "every 5 s"
+      - option "every 10 s"
+      - option "every 30 s"
+# drawn:
+#   A
+#   demo-clustera
+#   Shop
+#   200 OK
+#   Service
+#   testdb
+#   1 endpoint
+#   Database
+#   serving
+#   3 of 3 pods ready
+#   quorum
+#   Redis Enterprise cluster (rec)
+#   Running
+#   B
+#   demo-clusterb
+#   Shop
+#   200 OK
+#   Service
+#   testdb
+#   1 endpoint
+#   Database
+#   serving
+#   3 of 3 pods ready
+#   quorum
+#   Redis Enterprise cluster (rec)
+#   Running
+#   Active-
+#   Active
+#   replication
+#   lag 1 ms
+# drawn:
+#   demo-clustera
+#   Shop
+#   200
+#   Database
+#   serving
+#   −1:00
+#   −0:45
+#   −0:30
+#   −0:15
+#   now

@@ -1,0 +1,129 @@
+# header: as in console/start
+- main:
+  - region "Guide":
+    - group "The guide's text":
+      - heading "Test your service" [level=2]
+      - paragraph: DemoApp starts your service on a temporary Redis, takes that Redis away, and says whether the service recovers.
+      - paragraph: "The service may be in any language. Name a page that uses Redis, and the command that starts the service:"
+      - code: demoapp test --url http://localhost:5000/cart -- npm start
+      - button "Copy the command": Copy
+      - status
+      - paragraph:
+        - text: In the checkout,
+        - code: demoapp
+        - text: stands for
+        - code: dotnet run --project src/DemoApp --
+        - text: .
+      - paragraph:
+        - text: The page
+        - code: docs/your-app.md
+        - text: has all that you need.
+    - button "Try it"
+    - button "Other failures…"
+    - group:
+      - button "Start over"
+    - button "Present it"
+    - group:
+      - button "Start the talk"
+    - button "Teach with it"
+    - button "Test your service"
+    - paragraph: The shop depends on its database.
+  - region "Live state":
+    - tabpanel "Overview":
+      - list:
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "Replication between demo-clustera and demo-clusterb: lag 1 ms."
+      - group "demo-clustera":
+        - link "Open shop":
+          - /url: /sites/demo-clustera
+          - text: Shop
+        - group:
+          - button "Fail over" [disabled]
+          - button "Repair" [disabled]
+          - button "Break"
+      - group "demo-clusterb":
+        - link "Open shop":
+          - /url: /sites/demo-clusterb
+          - text: Shop
+        - group:
+          - button "Fail over" [disabled]
+          - button "Repair" [disabled]
+          - button "Break"
+      - paragraph: "$ kubectl get rec # the Redis Enterprise cluster in demo-clustera"
+      - region "The rec of the outage's cluster":
+        - table:
+          - rowgroup:
+            - row "NAME NODES VERSION STATE SPEC STATUS AGE":
+          - rowgroup:
+            - row "demo-clustera 3 7.22.0-28 Running Valid 7s":
+      - paragraph: "$ kubectl get pods # only the database's pods"
+      - region "The pods of the outage's cluster":
+        - table:
+          - rowgroup:
+            - row "NAME READY STATUS RESTARTS AGE":
+          - rowgroup:
+            - row "demo-clustera-0 2/2 Running 0 7s":
+            - row "demo-clustera-1 2/2 Running 0 7s":
+            - row "demo-clustera-2 2/2 Running 0 7s":
+      - list:
+        - listitem: "Shop in demo-clustera: 200 for at least 6 s."
+        - listitem: "Database in demo-clustera: serving for at least 6 s."
+  - region "The shop's page":
+    - combobox "The shop of":
+      - option "demo-clustera" [selected]
+      - option "demo-clusterb"
+    - button "Refresh"
+    - iframe
+  - paragraph: 1 attendee sees the shop
+  - group:
+    - text: Auto-refresh phones
+    - combobox "Auto-refresh phones":
+      - option "off" [selected]
+      - option "every second"
+      - option "every 2 s"
+      - option "every 5 s"
+      - option "every 10 s"
+      - option "every 30 s"
+# drawn:
+#   A
+#   demo-clustera
+#   Shop
+#   200 OK
+#   Service
+#   testdb
+#   1 endpoint
+#   Database
+#   serving
+#   3 of 3 pods ready
+#   quorum
+#   Redis Enterprise cluster (rec)
+#   Running
+#   B
+#   demo-clusterb
+#   Shop
+#   200 OK
+#   Service
+#   testdb
+#   1 endpoint
+#   Database
+#   serving
+#   3 of 3 pods ready
+#   quorum
+#   Redis Enterprise cluster (rec)
+#   Running
+#   Active-
+#   Active
+#   replication
+#   lag 1 ms
+# drawn:
+#   demo-clustera
+#   Shop
+#   200
+#   Database
+#   serving
+#   −1:00
+#   −0:45
+#   −0:30
+#   −0:15
+#   now
