@@ -22,7 +22,7 @@ export function createStop() {
   const reason = el("input", { type: "text", id: "stop-reason", maxlength: "200", autocomplete: "off", required: true });
   const tell = el("button.button-quiet", { type: "submit" }, "Save");
   const why = el("strong"), said = el("span"), error = el("p.act-error", { role: "alert", hidden: true });
-  const failed = el("div.stop-held", {}, error, el("button.button-quiet", { type: "button", onclick: () => showError("") }, "Dismiss"));
+  const failed = el("div.stop-failed", {}, error, el("button.button-quiet", { type: "button", onclick: () => showError("") }, "Dismiss"));
   const button = controls("span.stop-room", press);
   const form = el("form.stop-form", { onsubmit: explain }, controls("div", el("label", { for: "stop-reason" }, "Reason (shown to everyone)"), reason, tell, lift));
   const held = el("div.stop-held", {}, el("p", { role: "alert" }, why, said), form);
