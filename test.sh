@@ -98,8 +98,20 @@ javascript() {
   [ "$code" = 0 ] || [ "${f:-0}" != 0 ] || { cat "$results/js.log"; fail "node ended with code $code"; }
 }
 
-checks() { # the process id of tests/checks/run.sh -> counts as one test
-  wait "$1"
+# Bash forgets a job's exit code once another process has had its id, which happens in a long run. So a file keeps the code.
+in_background() { # name of the job, command
+  local name=$1
+  shift
+  { "$@"; echo $? >"$results/$name.exit"; } &
+}
+
+await_job() { # name of the job -> its exit code
+  until [ -s "$results/$1.exit" ]; do sleep 1; done
+  return "$(cat "$results/$1.exit")"
+}
+
+checks() { # waits for tests/checks/run.sh, which counts as one test
+  await_job checks
   local code=$?
   if ! command -v shellcheck >/dev/null || ! command -v npm >/dev/null; then
     skip 1 "shellcheck or npm is missing, so the linters did not run"
@@ -263,11 +275,10 @@ prepare() { # function that installs the tools -> a Release build, so that the a
 }
 
 stories_and_linters() { # at the same priority, because the tests leave no CPU idle
-  tests/checks/run.sh >"$results/checks.log" 2>&1 &
-  local linters=$!
+  in_background checks tests/checks/run.sh >"$results/checks.log" 2>&1
   tier=Ci run_in_turn "$stories"
   report "$stories"
-  checks "$linters"
+  checks
 }
 
 ci() {
@@ -279,6 +290,11 @@ ci() {
   finish
 }
 
+# shellcheck disable=SC2317 # in_background calls it.
+other_builds() { # prints the path of the archive
+  nice -n 19 ./bench.sh --build >&2 && archive
+}
+
 all() {
   # The other tiers use seed 1, so a test that depends on another one fails here or there.
   export MANY_SEEDS=1 ORDER_SEED=${ORDER_SEED:--1}
@@ -286,10 +302,9 @@ all() {
   prepare full_tools
 
   # The other builds use the CPU that the tests leave idle.
-  { nice -n 19 ./bench.sh --build >&2 && archive; } >"$results/archive" 2>"$results/builds.log" &
-  local builds=$!
+  in_background builds other_builds >"$results/archive" 2>"$results/builds.log"
   unit_tests
-  wait "$builds" || { cat "$results/builds.log"; fail "the benchmarks or the archive could not be built"; }
+  await_job builds || { cat "$results/builds.log"; fail "the benchmarks or the archive could not be built"; }
   DEMOAPP_ARCHIVE=$(cat "$results/archive")
 
   # The archive's program is precompiled, so the tests that need a process start it with a quarter less CPU.

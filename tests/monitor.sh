@@ -3,8 +3,8 @@
 # shellcheck disable=SC2154
 
 unfinished() { # log of a run -> the tests that have started and not ended
-  awk 'sub(/ \[STARTING\].*/, "") { running[$0] }
-    sub(/ \[FINISHED\].*/, "") { delete running[$0] }
+  awk 'sub(/ \[STARTING\]\r?$/, "") { running[$0] }
+    sub(/ \[FINISHED\] Time: [^ ]*$/, "") { delete running[$0] }
     END { for (test in running) print test }' "$1"
 }
 

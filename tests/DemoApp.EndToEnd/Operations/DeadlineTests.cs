@@ -5,13 +5,13 @@ using static Microsoft.Playwright.Assertions;
 namespace DemoApp.EndToEnd.Operations;
 
 [Collection(Labs.Clusters)]
-[FullTier("Its first step must end within a deadline of five seconds.")]
+[FullTier("Its deadline must outlast the 15 s after which a Pending pod counts as an obstacle.")]
 public sealed class DeadlineTests(SharedLab shared) : SharedLabTests(shared)
 {
     [Fact]
     public async Task Operation_PastItsDeadline_HasFailedAtItsStep_AndItsButtonSaysWhatItWaitedFor()
     {
-        await using var replica = await Lab.ReplicaAsync(null, "--Operations:Deadline=00:00:05");
+        await using var replica = await Lab.ReplicaAsync(null, "--Operations:Deadline=00:00:30");
         await using var browsers = await Browsers.StartAsync();
         var presenter = await browsers.SignInAsync(replica);
         await using var cordon = await Cordon.CreateAsync(Lab);
@@ -19,7 +19,7 @@ public sealed class DeadlineTests(SharedLab shared) : SharedLabTests(shared)
         await Browsers.PressAsync(presenter, "Break demo-clustera");
 
         var result = presenter.Locator(".act-choose .result");
-        await Expect(result).ToContainTextAsync("Failed: timed out after 5 s, waiting for");
+        await Expect(result).ToContainTextAsync("Failed: timed out after 30 s, waiting for");
         var ended = (await replica.OperationsAsync())[0]!;
         Assert.Equal("failed", ended.Status());
         var steps = ended["steps"]!.AsArray().Select(step => (Status: step!.Status(), Detail: $"{step!["detail"]}")).ToArray();

@@ -15,6 +15,7 @@ public sealed class RefusalTests(SharedLab shared) : SharedLabTests(shared)
     {
         await using var cluster = await UnattendedCluster.StartAsync(Lab);
         var (demo, api) = (cluster.Program, cluster.Api);
+        ReadAsPresenter(demo);
         api.Refuse = write => write is { Verb: "delete", Resource: "networkchaos" } ? HttpStatusCode.Forbidden : null;
 
         var id = await demo.BeginAsync("""{"kind":"fault","clusters":["demo-clustera"],"fault":"slow","timeLimit":2}""");
@@ -47,6 +48,7 @@ public sealed class RefusalTests(SharedLab shared) : SharedLabTests(shared)
     public async Task Repair_WhoseExecIsRefused_GivesTheServersReason()
     {
         await using var replica = await RecordedReplica.StartAsync(Lab);
+        ReadAsPresenter(replica.Program);
         await replica.Program.DoAsync(Requests.Break);
         replica.Recorders[RecordedReplica.Home].Refuse = write => write.Resource == "pods/exec" ? HttpStatusCode.Forbidden : null;
 
@@ -55,4 +57,8 @@ public sealed class RefusalTests(SharedLab shared) : SharedLabTests(shared)
         Assert.Equal("failed", repair.Status());
         Assert.Contains(ApiRecorder.Reason, $"{repair["result"]}", StringComparison.Ordinal);
     }
+
+    /// <summary>Outside the lab, a visitor does not get the words of an API server.</summary>
+    private static void ReadAsPresenter(DemoProgram program) =>
+        program.Http.DefaultRequestHeaders.Authorization = new("Bearer", DemoProgram.Passcode);
 }

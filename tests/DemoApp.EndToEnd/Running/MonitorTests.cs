@@ -24,6 +24,7 @@ public sealed class MonitorTests : IDisposable
     [InlineData("A.Small [STARTING]", "A.Small")]
     [InlineData("""B+Nested.Small(text: "a (b)") [STARTING]""", """B+Nested.Small(text: "a (b)")""")]
     [InlineData("A.Large [STARTING]|A.Small [STARTING]|A.Large [FINISHED] Time: 400s", "A.Small")]
+    [InlineData("""A.Large(log: "B [STARTING]") [STARTING]|A.Large(log: "B [STARTING]") [FINISHED] Time: 1s|A.Small [STARTING]""", "A.Small")]
     public async Task Runner_WhoseSmallTestHangs_IsEnded_AndTheTestIsNamed(string log, string test) =>
         Assert.Equal($"exit 143\ntest.sh: hung for 1 s: {test}\n", await WatchAsync(log));
 

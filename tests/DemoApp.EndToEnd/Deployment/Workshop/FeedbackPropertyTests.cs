@@ -12,8 +12,8 @@ public sealed partial class FeedbackPropertyTests
 {
     private const string Team = "--Workshop:Team=team-1";
 
-    /// <summary>The failover has the most conditions.</summary>
-    private const int MaxFixes = 4;
+    /// <summary>The failover has the most conditions, which are four. The first feedback may be about a line that has just run.</summary>
+    private const int MaxFixes = 5;
 
     /// <summary>Feedback would begin after five seconds.</summary>
     private static readonly TimeSpan Silence = TimeSpan.FromSeconds(7);
@@ -24,34 +24,33 @@ public sealed partial class FeedbackPropertyTests
     private static readonly Dictionary<string, string> Blocks =
         Block().Matches(Handout).ToDictionary(block => block.Groups["title"].Value, block => block.Groups["lines"].Value);
 
+    public static TheoryData<int> Teams => [.. Enumerable.Range(Seeds.Count(1, 1, "FIRST_SEED"), Seeds.Count(2, 20, "MISTAKE_SEEDS"))];
+
     /// <summary>With an odd seed, the team also forgets what it has to do in the browser.</summary>
-    [Fact]
-    public async Task Step_WithOneLineDroppedMovedOrMisspelt_IsTickedOrGetsASentence_WhichLeadsToTheTick()
+    [Theory]
+    [MemberData(nameof(Teams))]
+    public async Task Step_WithOneLineDroppedMovedOrMisspelt_IsTickedOrGetsASentence_WhichLeadsToTheTick(int seed)
     {
-        foreach (var seed in Enumerable.Range(Seeds.Count(1, 1, "FIRST_SEED"), Seeds.Count(2, 20, "MISTAKE_SEEDS")))
+        await using var program = await DemoProgram.StartAsync("0.05", Team);
+        var (random, usesBrowser) = (new Random(seed), seed % 2 == 0);
+        await PasteAsync(program, Blocks["Connect"]);
+        await AwaitStepAsync(program, "Put something at stake");
+        if (usesBrowser)
         {
-            Log($"Seed {seed}");
-            await using var program = await DemoProgram.StartAsync("0.05", Team);
-            var (random, usesBrowser) = (new Random(seed), seed % 2 == 0);
-            await PasteAsync(program, Blocks["Connect"]);
-            await AwaitStepAsync(program, "Put something at stake");
-            if (usesBrowser)
-            {
-                await FillCartAsync(program);
-            }
-            await PlayAsync(program, "Put something at stake", random);
-            await PlayAsync(program, "Break", random);
-            await AwaitStepAsync(program, "Fail over");
-            await PlayAsync(program, "Fail over", random);
-            (await PasteAsync(program, ClientsBlock().Match(Handout).Value)).Succeeded();
-            if (usesBrowser)
-            {
-                Assert.Equal("Repair", $"{(await GoOnAsync(program))["stepTitle"]}");
-            }
-            await PlayAsync(program, "Repair", random);
-            await PlayAsync(program, "Clean up", random);
-            Assert.Equal("", await ListLeftoversAsync(program));
+            await FillCartAsync(program);
         }
+        await PlayAsync(program, "Put something at stake", random);
+        await PlayAsync(program, "Break", random);
+        await AwaitStepAsync(program, "Fail over");
+        await PlayAsync(program, "Fail over", random);
+        (await PasteAsync(program, ClientsBlock().Match(Handout).Value)).Succeeded();
+        if (usesBrowser)
+        {
+            Assert.Equal("Repair", $"{(await GoOnAsync(program))["stepTitle"]}");
+        }
+        await PlayAsync(program, "Repair", random);
+        await PlayAsync(program, "Clean up", random);
+        Assert.Equal("", await ListLeftoversAsync(program));
     }
 
     [Fact]
@@ -110,7 +109,9 @@ public sealed partial class FeedbackPropertyTests
     {
         if ((string?)feedback["command"] is { } command)
         {
-            (await PasteAsync(program, command)).Succeeded();
+            // Feedback follows the lab with a delay, so the team's own last line may have done this already, and it then fails.
+            // The wait for the feedback's change judges the command.
+            Log($"    {(await PasteAsync(program, command)).Error}".TrimEnd());
             return;
         }
 
