@@ -45,7 +45,7 @@
             - row "a short timeout and a circuit breaker an error 0.2 ms 0 of 133":
             - row "the same, and failover in the client a reply 2.6 ms 133 of 133":
         - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5 s. A client with failover got a reply in 2.6 ms."
-        - group: ▸ All test requests, by client
+        - group: ▸ All test requests, by route
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]

@@ -17,9 +17,9 @@ export function createStrategies() {
     el("th", { scope: "col" }, "mostly got"), el("th", { scope: "col", colspan: 2 }, "median wait"), el("th", { scope: "col" }, "served"));
   const picture = el("table.waits", { hidden: true }, el("thead", {}, titles), bars);
   const body = el("tbody"), about = el("p.soft.small");
-  const head = el("tr", {}, el("th", { scope: "col" }, "Client"), ...COLUMNS.map((column) => el("th.number", { scope: "col" }, column)));
-  const table = el("details.chart-details", { hidden: true }, el("summary", {}, "All test requests, by client"), about,
-    el("div.table-scroll", { tabindex: "0", role: "region", "aria-label": "The test clients, compared" },
+  const head = el("tr", {}, el("th", { scope: "col" }, "Route"), ...COLUMNS.map((column) => el("th.number", { scope: "col" }, column)));
+  const table = el("details.chart-details", { hidden: true }, el("summary", {}, "All test requests, by route"), about,
+    el("div.table-scroll", { tabindex: "0", role: "region", "aria-label": "Routes to testdb, compared" },
       el("table.routes-table", {}, el("thead", {}, head), body)));
   const element = el("section.record", { "aria-labelledby": "strategies-title" }, title, picture, summary, table);
 
