@@ -113,6 +113,16 @@ public sealed class GuideRoomTests(SceneFixture scenes)
     }
 
     [Fact]
+    public async Task TryIt_InANarrowWindow_KeepsTheFocusInTheGuide()
+    {
+        await using var console = await OpenAsync("start", Windows.HalfALaptop);
+
+        await PressAsync(console, ["Lessons and more", "Teach with it", "Try it"]);
+
+        Assert.Equal("Lessons and more", await console.Page.EvaluateAsync<string>("() => document.activeElement.textContent"));
+    }
+
+    [Fact]
     public async Task Escape_WithTheMenuOpen_LeavesTheFormBelowIt()
     {
         await using var console = await scenes.OpenAsync("console/start.form-break");

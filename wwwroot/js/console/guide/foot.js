@@ -17,7 +17,8 @@ import { createUses } from "./uses.js";
  */
 export function createFoot({ onAction, onCommand, onChoice, explanations }) {
   const start = createStartPanel(), other = createOtherActions({ explanations });
-  const uses = createUses({ onSelect: (panel) => onChoice({ panel }) });
+  // "Try it" disappears when the guide becomes a strip again, so it has to move the focus. The other uses keep it.
+  const uses = createUses({ onSelect: (panel) => (panel === null ? open(null) : onChoice({ panel })) });
   const toMore = el("button.text-button.to-more", { type: "button", onclick: () => open("more") });
   const back = createButton("Back to the guide", () => open(null));
   const toOther = createButton("Other failures…", () => open("other"));
