@@ -21,7 +21,7 @@ clients() { # what the tests of other languages' clients need, from their lock f
   done
 }
 
-conda_tools() { # servers that Debian lacks or has only in old versions; tests/CondaTools.cs finds them
+conda_tools() { # servers that Debian lacks or has only in old versions; tests/Shared/CondaTools.cs finds them
   local packages=(kubernetes-client=1.34.3 kubernetes-server=1.34 etcd redis-server=8 redis-py=7.4 celery=5.6 rq=2.4 django=5.2 ruff mypy)
   [ "$(cat "$prefix/packages" 2>/dev/null)" = "${packages[*]}" ] && return
   command -v micromamba >/dev/null || { echo "test.sh: micromamba is missing; tests that need it skip, and fail where CI=true"; return; }
