@@ -20,8 +20,11 @@ internal sealed record AppTestOptions(IReadOnlyList<string> Command)
     /// <summary>The shell commands of the workers that the test starts and supervises. Their numbers start at 1.</summary>
     public IReadOnlyList<string> Workers { get; init; } = [];
 
-    /// <summary>The values of <c>--env</c>, with their placeholders. A later one wins.</summary>
-    public IReadOnlyList<KeyValuePair<string, string>> Variables { get; init; } = [];
+    /// <summary>The values of <c>--env</c>, with their placeholders. Null leaves a setting as it is. A later one wins.</summary>
+    public IReadOnlyList<KeyValuePair<string, string?>> Variables { get; init; } = [];
+
+    /// <summary>The servers besides the test's that the application may connect to, although they look like Redis.</summary>
+    public IReadOnlyList<DnsEndPoint> Allowed { get; init; } = [];
 
     /// <summary>Whether the application only produces, so that its jobs may stay in their queue.</summary>
     public bool ExpectsNoWorker { get; init; }

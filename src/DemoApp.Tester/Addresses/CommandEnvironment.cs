@@ -21,8 +21,10 @@ internal sealed class CommandEnvironment
     public CommandEnvironment(ProcessStartInfo start, TestAddress address)
     {
         (this.address, inherited, launch) = (address, start.Environment, new(start));
-        templates = [.. GetDefaults(), .. Options.Variables];
-        var plain = Options.Variables.Where(variable => !TestAddress.HasPlaceholder(variable.Value));
+        var given = Options.Variables.Where(variable => variable.Value is not null)
+            .Select(variable => KeyValuePair.Create(variable.Key, variable.Value!)).ToList();
+        templates = [.. GetDefaults(), .. given];
+        var plain = given.Where(variable => !TestAddress.HasPlaceholder(variable.Value));
         settings = [.. plain.Select(variable => new Setting(variable.Key, variable.Value, SettingSource.EnvOption)), .. launch.Settings];
         foreach (var name in AddressNames.Append(Sentinels))
         {

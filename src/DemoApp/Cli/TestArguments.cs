@@ -47,14 +47,34 @@ internal static partial class TestArguments
         [.. result.Tokens.Select(token => ParseHeader(result, token.Value))];
 
     /// <summary>The error leaves the text out, because it may be a secret.</summary>
-    public static KeyValuePair<string, string>[] ParseVariables(ArgumentResult result)
+    public static KeyValuePair<string, string?>[] ParseVariables(ArgumentResult result)
     {
         var variables = result.Tokens.Select(token => Variable().Match(token.Value)).ToList();
         if (!variables.TrueForAll(variable => variable.Success))
         {
-            result.AddError("--env needs NAME=VALUE, such as 'CACHE_URL={url}'. A name has letters, digits, _, :, . and -.");
+            result.AddError("--env needs NAME=VALUE or NAME, such as 'CACHE_URL={url}'. A name has letters, digits, _, :, . and -.");
         }
-        return [.. variables.Select(variable => KeyValuePair.Create(variable.Groups[1].Value, variable.Groups[2].Value))];
+        return [.. variables.Select(variable => KeyValuePair.Create(variable.Groups[1].Value, GetValue(variable.Groups[2])))];
+
+        static string? GetValue(Group value) => value.Success ? value.Value : null;
+    }
+
+    /// <summary>The error leaves the text out, because a pasted address may contain a password.</summary>
+    public static DnsEndPoint[] ParseAllowed(ArgumentResult result)
+    {
+        List<DnsEndPoint> allowed = [];
+        foreach (var text in result.Tokens.Select(token => token.Value))
+        {
+            if (RedisUrl.Parse(text, out _) is { } url && url.Endpoint == text && text.EndsWith($":{url.Port}", StringComparison.Ordinal))
+            {
+                allowed.Add(new(url.Host, url.Port));
+            }
+            else
+            {
+                result.AddError("--allow needs HOST:PORT and nothing else, such as localhost:6379 or [::1]:6379.");
+            }
+        }
+        return [.. allowed];
     }
 
     public static string? ParseBody(ArgumentResult result)
@@ -201,7 +221,7 @@ internal static partial class TestArguments
     [GeneratedRegex(@"\A([A-Za-z0-9_.-]+): *([ -~]*)\z")]
     private static partial Regex Header();
 
-    [GeneratedRegex(@"\A([A-Za-z_][A-Za-z0-9_:.-]*)=(.*)\z", RegexOptions.Singleline)]
+    [GeneratedRegex(@"\A([A-Za-z_][A-Za-z0-9_:.-]*)(?:=(.*))?\z", RegexOptions.Singleline)]
     private static partial Regex Variable();
 
     [GeneratedRegex(@"\A[A-Za-z0-9_.-]+\z")]

@@ -20,7 +20,8 @@ internal sealed partial class TestCommand : Command
     private readonly Option<HttpMethod> method = new("--method", "-X") { CustomParser = ParseMethod };
     private readonly Option<KeyValuePair<string, string>[]> headers = new("--header", "-H") { CustomParser = ParseHeaders };
     private readonly Option<string> data = new("--data", "-d") { CustomParser = ParseBody };
-    private readonly Option<KeyValuePair<string, string>[]> variables = new("--env") { CustomParser = ParseVariables };
+    private readonly Option<KeyValuePair<string, string?>[]> variables = new("--env") { CustomParser = ParseVariables };
+    private readonly Option<DnsEndPoint[]> allowed = new("--allow") { CustomParser = ParseAllowed };
     private readonly Option<string[]> workers = new("--worker");
     private readonly Option<bool> noWorker = new("--no-worker") { Arity = ArgumentArity.Zero };
     private readonly Option<string[]> ignored = new("--ignore");
@@ -57,7 +58,7 @@ internal sealed partial class TestCommand : Command
         [
             urls, method, headers, data, mustServe, check, checkDuring, server, sentinel, tls, redis, cacert, port, listen, scenarios,
             password, workers, noWorker, ignored, masterName, outage, maxWait, backWithin, learn, startTimeout, name, junit, report,
-            variables, verbose, help,
+            variables, allowed, verbose, help,
         ],
         Options.Add);
     }
@@ -69,9 +70,10 @@ internal sealed partial class TestCommand : Command
           {{Example}}
 
         The command after -- gets REDIS_URL, REDIS_HOST, REDIS_PORT, REDIS_URLS (all clusters) and
-        ConnectionStrings__redis in its environment. They keep the timeouts and retries of your own values, from
-        your environment or your appsettings files. For lag-aware health checks the command also gets
-        REDIS_API_URLS, REDIS_API_USER, REDIS_API_PASSWORD and REDIS_API_CA_FILE.
+        ConnectionStrings__redis in its environment. Every other address of Redis in your environment, appsettings
+        files or user secrets is replaced too. They all keep your timeouts and retries. The test stops at a setting
+        that may be Redis, and on Linux at a connection to another Redis. For lag-aware health checks the command
+        also gets REDIS_API_URLS, REDIS_API_USER, REDIS_API_PASSWORD and REDIS_API_CA_FILE.
         Without a command or a worker, the test attaches to a running application that uses Redis at --port.
 
         The application
@@ -82,6 +84,8 @@ internal sealed partial class TestCommand : Command
                                  token that is followed from the accepted request to its write and its job
           --env NAME=VALUE       another variable; may be repeated. {url}, {address}, {host} and {port} stand
                                  for the test's Redis, as in 'ConnectionStrings__cache={address},asyncTimeout=400'
+          --env NAME             leaves that setting as it is, although it is or may be an address of Redis
+          --allow HOST:PORT      another Redis that the application may connect to; may be repeated
           --worker COMMAND       a shell command that takes jobs; may be repeated. The test waits for its
                                  first fetch, and restarts it when it exits
           --no-worker            the application only produces, so nothing has to take its jobs
@@ -222,6 +226,8 @@ internal sealed partial class TestCommand : Command
                 "With --worker, the test also starts the program that serves --url. Put its command after --."),
             (options is { Variables: not [], Attaches: true, Check: null, CheckDuring: null },
                 "--env does not reach an application that is already running. Put its command after --."),
+            (options is { Allowed: not [], Attaches: true },
+                "--allow has no effect on an application that is already running. Put its command after --."),
             (options.Ignored.Any(string.IsNullOrWhiteSpace), "--ignore is empty. Use a Redis command such as 'INCR rooms:*'."),
             (options is { UsesSentinel: false, MasterName: not AppTestOptions.DefaultMasterName }, "--master-name needs --sentinel."),
             (options.Learn < TimeSpan.FromSeconds(1), "--learn must be at least 1s."),
@@ -256,6 +262,7 @@ internal sealed partial class TestCommand : Command
             UsesSentinel = parsed.GetValue(sentinel),
             MasterName = parsed.GetValue(masterName) ?? defaults.MasterName,
             Variables = parsed.GetValue(variables) ?? [],
+            Allowed = parsed.GetValue(allowed) ?? [],
             Workers = parsed.GetValue(workers) ?? [],
             ExpectsNoWorker = parsed.GetValue(noWorker),
             Ignored = parsed.GetValue(ignored) ?? [],

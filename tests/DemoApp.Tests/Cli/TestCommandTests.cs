@@ -37,6 +37,22 @@ public sealed class TestCommandTests
     }
 
     [Fact]
+    public async Task Test_WithEnvWithoutAValue_LeavesThatSetting()
+    {
+        var test = (await CommandRun.RunAsync("test", "--env", "ConnectionStrings__jobs", "--", "app")).Test!;
+
+        Assert.Equal(new("ConnectionStrings__jobs", null), Assert.Single(test.Variables));
+    }
+
+    [Fact]
+    public async Task Test_WithAllow_HasEachHostAndPort()
+    {
+        var test = (await CommandRun.RunAsync("test", "--allow", "localhost:6379", "--allow", "[::1]:7000", "--", "app")).Test!;
+
+        Assert.Equal([("localhost", 6379), ("::1", 7000)], test.Allowed.Select(server => (server.Host, server.Port)));
+    }
+
+    [Fact]
     public async Task Test_WithOnlyWorkers_StartsThem()
     {
         var test = (await CommandRun.RunAsync("test", "--worker", "rq worker", "--worker", "rq worker", "--ignore", "INCR rooms")).Test!;
@@ -125,6 +141,10 @@ public sealed class TestCommandTests
     [InlineData("--worker work --no-worker", "Use either --worker or --no-worker.")]
     [InlineData("--env redis://:s3cret@db?a=b -- app", "--env needs NAME=VALUE")]
     [InlineData("--env A=b --port 6379", "--env does not reach an application that is already running.")]
+    [InlineData("--allow localhost -- app", "--allow needs HOST:PORT")]
+    [InlineData("--allow 6379 -- app", "--allow needs HOST:PORT")]
+    [InlineData("--allow redis://:s3cret@localhost:6379 -- app", "--allow needs HOST:PORT")]
+    [InlineData("--allow localhost:6379 --port 6380", "--allow has no effect on an application that is already running.")]
     [InlineData("--must-serve -- app", "--must-serve needs a --url.")]
     [InlineData("--redis redis://db --scenario data-loss -- app", "data-loss never runs with --redis")]
     [InlineData("--listen 6379 -- app", "--listen is '6379'. Use an IPv4 address")]
