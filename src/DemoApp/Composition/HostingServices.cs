@@ -10,8 +10,8 @@ using DemoApp.Features.Monitoring.Telemetry;
 using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Runs;
+using DemoApp.Features.Room.Phones;
 using DemoApp.Features.Shop;
-using DemoApp.Features.Shop.Pages;
 using DemoApp.Features.Sites;
 using DemoApp.Features.Stage;
 using DemoApp.Kubernetes;
@@ -69,19 +69,20 @@ internal static class HostingServices
     {
         var (target, clusters) = (services.GetRequiredService<Target>(), services.GetRequiredService<ClusterWatchers>());
         var (sites, refresh) = (services.GetRequiredService<TestdbSites>(), services.GetRequiredService<RefreshRate>());
-        var (observed, hidden) = (services.GetRequiredService<ObservationStream>(), services.GetRequiredService<HiddenStory>());
-        var cards = services.GetRequiredService<RoomCards>();
+        var (cards, hidden) = (services.GetRequiredService<RoomCards>(), services.GetRequiredService<HiddenStory>());
+        // Its constructor reads the clusters, and the shop needs this record as soon as it is mapped.
+        var observed = new Lazy<ObservationStream>(services.GetRequiredService<ObservationStream>);
         return new(site => sites.Find(site)?.IsDown == true, () => refresh.Seconds)
         {
             HasPods = target.HasKubernetes,
             Card = cards.Create,
             CardVersion = () => cards.Version,
             IsCauseHidden = () => hidden.IsOn,
-            IsStarting = site => observed.Clusters.Any(cluster => cluster.Name == site && cluster.Diagnosis.IsStarting),
+            IsStarting = site => observed.Value.Clusters.Any(cluster => cluster.Name == site && cluster.Diagnosis.IsStarting),
             IsCutOff = site => clusters.Find(site)?.Error is not null || sites.Find(site)?.Health.TunnelError is not null,
             IsMisconfigured = site =>
                 sites.Find(site) is { Health: { Talks: true, Remedy: null } } or { Config.Access.Keys: KeyOwnership.Foreign },
-            FailPage = site => observed.Clusters.FirstOrDefault(cluster => cluster.Name == site)?.FailPage ?? FailPageStatus.Unknown,
+            FailPage = site => observed.Value.Clusters.FirstOrDefault(cluster => cluster.Name == site)?.FailPage ?? FailPageStatus.Unknown,
         };
     }
 

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using DemoApp.Features.Operations.Api;
-using DemoApp.Features.Predictions;
 using DemoApp.Features.Reports.Findings;
-using DemoApp.Features.Shop.Answers;
+using DemoApp.Features.Room.Phones;
+using DemoApp.Features.Room.Questions;
 using DemoApp.Features.Stage;
 using DemoApp.Features.Talk.Api;
 using DemoApp.Features.Talk.Lessons;

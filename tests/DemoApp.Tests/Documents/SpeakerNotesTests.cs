@@ -1,6 +1,6 @@
 using DemoApp.Features.Console;
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Room;
 using DemoApp.Features.Talk.Stories;
 using Xunit;
 

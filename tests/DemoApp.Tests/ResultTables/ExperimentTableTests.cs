@@ -1,6 +1,6 @@
 using System.Globalization;
-using DemoApp.Features.Audience;
-using DemoApp.Features.Experiments;
+using DemoApp.Features.Room;
+using DemoApp.Features.Room.Experiments;
 using DemoApp.Redis;
 using Xunit;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using DemoApp.Features.Operations.Kinds;
-using DemoApp.Features.Predictions;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Room.Questions;
 using Xunit;
 
 namespace DemoApp.Tests.ResultTables;

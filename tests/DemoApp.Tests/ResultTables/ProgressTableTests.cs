@@ -1,6 +1,7 @@
 using System.Globalization;
 using DemoApp.Features.Drill;
-using DemoApp.Features.Predictions;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Room.Questions;
 using DemoApp.Features.Workshop;
 using DemoApp.Kubernetes;
 using Xunit;

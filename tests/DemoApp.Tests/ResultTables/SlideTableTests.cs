@@ -1,7 +1,7 @@
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Predictions;
+using DemoApp.Features.Room;
+using DemoApp.Features.Room.Questions;
 using DemoApp.Features.Talk.Stories;
 using Xunit;
 

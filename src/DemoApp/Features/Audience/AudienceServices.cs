@@ -13,8 +13,6 @@ internal static class AudienceServices
         services.AddOptions<AudienceOptions>().BindAndValidate(configuration.GetSection("Audience")).ValidateOnStart();
         services.AddSingleton<RefreshRate>();
         services.AddSingleton<RoomNotice>();
-        services.AddSingleton<RoomExperiment>();
-        services.AddSingleton<TakeawaysOffer>();
         services.AddSingleton<AttendeeRoster>();
         services.AddSingleton<AudienceView>();
         return services;

@@ -1,6 +1,6 @@
 using DemoApp.Features.Audience;
-using DemoApp.Features.Experiments;
-using DemoApp.Features.Predictions;
+using DemoApp.Features.Room.Experiments;
+using DemoApp.Features.Room.Questions;
 using DemoApp.Redis;
 using Microsoft.AspNetCore.Http.HttpResults;
 

@@ -1,8 +1,8 @@
-using DemoApp.Features.Audience;
 using DemoApp.Features.Live;
-using DemoApp.Features.Predictions;
-using DemoApp.Features.Shop;
-using DemoApp.Features.Shop.Answers;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Room;
+using DemoApp.Features.Room.Phones;
+using DemoApp.Features.Room.Questions;
 using DemoApp.Platform.Assets;
 using DemoApp.Platform.Html;
 

@@ -1,4 +1,3 @@
-using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Talk.Api;
 using DemoApp.Features.Talk.Lessons;
 using DemoApp.Features.Talk.Setup;
@@ -14,7 +13,6 @@ internal static class TalkServices
         services.AddSingleton<SetupChecker>();
         services.AddSingleton<StoryRunner>();
         services.AddSingleton<StoryMailbox>();
-        services.AddSingleton<PredictionObserver>();
         services.AddSingleton<StoryQuestions>().AddHostedService(provider => provider.GetRequiredService<StoryQuestions>());
         services.AddSingleton<LessonRunner>();
         services.AddSingleton<ILessonMeter, TMeter>();

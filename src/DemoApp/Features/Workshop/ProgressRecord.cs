@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 using DemoApp.Features.Drill;
-using DemoApp.Features.Predictions;
+using DemoApp.Features.Operations.Model;
 
 namespace DemoApp.Features.Workshop;
 

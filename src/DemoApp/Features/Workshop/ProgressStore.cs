@@ -1,4 +1,4 @@
-using DemoApp.Features.Predictions;
+using DemoApp.Features.Room.Questions;
 using DemoApp.Platform.Background;
 using DemoApp.Platform.Files;
 

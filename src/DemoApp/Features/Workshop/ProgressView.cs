@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 using DemoApp.Features.Drill;
-using DemoApp.Features.Predictions;
+using DemoApp.Features.Room.Questions;
 using DemoApp.Platform;
 
 namespace DemoApp.Features.Workshop;

@@ -1,5 +1,5 @@
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Predictions;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Federation;
 using DemoApp.Redis;

@@ -1,9 +1,8 @@
 using DemoApp.Features.Audience;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Drill;
-using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Predictions;
+using DemoApp.Features.Room.Questions;
 
 namespace DemoApp.Features.Workshop;
 

@@ -1,6 +1,6 @@
 using DemoApp.Auth;
 using DemoApp.Features.Drill;
-using DemoApp.Features.Predictions;
+using DemoApp.Features.Room.Questions;
 using DemoApp.Platform.Files;
 using DemoApp.Platform.Targets;
 using Microsoft.AspNetCore.Http.HttpResults;

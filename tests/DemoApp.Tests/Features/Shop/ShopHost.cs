@@ -3,6 +3,9 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using DemoApp.Features.Applications;
 using DemoApp.Features.Audience;
+using DemoApp.Features.Room;
+using DemoApp.Features.Room.Phones;
+using DemoApp.Features.Room.Questions;
 using DemoApp.Features.Shop;
 using DemoApp.Features.Shop.Writes;
 using DemoApp.Platform.Edge;
@@ -79,6 +82,7 @@ internal sealed partial class ShopHost : IAsyncDisposable
         builder.Services.AddApplications();
         builder.Services.AddSingleton(new CookieKey("a secret of all replicas", builder.Configuration[DemoSetting] ?? "the first lab"));
         builder.Services.AddAudience(builder.Configuration).AddShop(builder.Configuration).AddTestdb(builder.Configuration).AddFailures();
+        AddRoomCard(builder.Services);
         var isLab = builder.Configuration.GetValue<bool>(LabSetting);
         builder.Services.Configure<TestdbOptions>(options => options.FixedKeys = isLab ? [] : ShopKeys.Fixed);
         var app = builder.Build();
@@ -87,6 +91,7 @@ internal sealed partial class ShopHost : IAsyncDisposable
         app.UseHeadRequests();
         app.UseRouting();
         app.MapShop();
+        app.MapAnswers();
         app.MapGet("/mistake", (Func<string>)(() => throw new InvalidOperationException("a secret")));
         await app.StartAsync(TestContext.Current.CancellationToken);
         var host = new ShopHost(app);
@@ -139,6 +144,13 @@ internal sealed partial class ShopHost : IAsyncDisposable
     {
         Client.Dispose();
         await app.DisposeAsync();
+    }
+
+    private static void AddRoomCard(IServiceCollection services)
+    {
+        services.AddSingleton<RoomPredictions>().AddSingleton<RoomExperiment>().AddSingleton<TakeawaysOffer>();
+        services.AddSingleton<AttendeeAnswers>().AddSingleton<RoomCards>();
+        services.AddSingleton(provider => RoomStatus.Unknown with { Card = provider.GetRequiredService<RoomCards>().Create });
     }
 
     [GeneratedRegex("name=\"cart\" value=\"(\\w+)\"")]

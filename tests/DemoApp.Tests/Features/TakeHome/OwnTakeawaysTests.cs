@@ -1,6 +1,8 @@
-using DemoApp.Features.Audience;
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Predictions;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Room;
+using DemoApp.Features.Room.Experiments;
+using DemoApp.Features.Room.Questions;
 using DemoApp.Features.TakeHome;
 using Xunit;
 

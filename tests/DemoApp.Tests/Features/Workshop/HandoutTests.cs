@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using DemoApp.Features.Predictions;
+using DemoApp.Features.Room.Questions;
 using DemoApp.Features.Workshop;
 using Xunit;
 

@@ -1,5 +1,5 @@
-using DemoApp.Features.Operations.Kinds;
-using DemoApp.Features.Predictions;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Room.Questions;
 using DemoApp.Features.Workshop;
 using DemoApp.Tests.ResultTables;
 using Xunit;

@@ -1,7 +1,7 @@
 using System.Globalization;
-using DemoApp.Features.Predictions;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Model;
+using DemoApp.Features.Room.Questions;
 using DemoApp.Features.Strategies;
 using DemoApp.Platform.Settings;
 

@@ -3,7 +3,6 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using DemoApp.Features.Applications;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Predictions;
 using DemoApp.Features.Strategies;
 using DemoApp.Features.Talk.Guidance;
 using DemoApp.Features.Talk.Lessons;

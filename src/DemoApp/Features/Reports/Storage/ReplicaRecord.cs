@@ -1,7 +1,7 @@
 using DemoApp.Features.Audience;
-using DemoApp.Features.Experiments;
-using DemoApp.Features.Predictions;
 using DemoApp.Features.Reports.Figures;
+using DemoApp.Features.Room.Experiments;
+using DemoApp.Features.Room.Questions;
 using DemoApp.Platform.Files;
 
 namespace DemoApp.Features.Reports.Storage;

@@ -1,10 +1,10 @@
 using System.Text.Json;
 using DemoApp.Features.Audience;
-using DemoApp.Features.Experiments;
 using DemoApp.Features.Live;
-using DemoApp.Features.Predictions;
 using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Runs;
+using DemoApp.Features.Room.Experiments;
+using DemoApp.Features.Room.Questions;
 using DemoApp.Kubernetes;
 using DemoApp.Platform.Files;
 

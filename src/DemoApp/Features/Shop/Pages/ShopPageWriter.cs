@@ -9,7 +9,7 @@ namespace DemoApp.Features.Shop.Pages;
 
 /// <summary>Renders the shop page from what testdb returned and what the presenter has set for the room.</summary>
 internal sealed class ShopPageWriter(
-    TestdbOptions options, TestdbSites sites, TestdbMonitor monitor, RefreshRate refresh, RoomNotice notice, RoomCards cards)
+    TestdbOptions options, TestdbSites sites, TestdbMonitor monitor, RefreshRate refresh, RoomNotice notice, RoomStatus room)
 {
     /// <summary>The products are most of the page, and never change.</summary>
     private readonly Task<byte[]> productGrid = RenderProductGridAsync();
@@ -24,7 +24,7 @@ internal sealed class ShopPageWriter(
             RefreshSeconds = refresh.Seconds,
             DataFrom = FindOtherCluster(state.Route),
             Notice = notice.Text,
-            Card = cards.Create(context, site),
+            Card = room.Card(context, site),
             DownSites = [.. sites.All.Where(one => one.IsDown).Select(one => one.Config.Name)],
         };
         await new HtmlResult(ShopPage.Create(model)).ExecuteAsync(context);

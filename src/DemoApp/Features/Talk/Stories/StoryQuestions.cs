@@ -1,7 +1,7 @@
 using DemoApp.Features.Audience;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Predictions;
+using DemoApp.Features.Room.Questions;
 
 namespace DemoApp.Features.Talk.Stories;
 

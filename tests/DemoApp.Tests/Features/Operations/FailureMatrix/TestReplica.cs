@@ -3,15 +3,15 @@ using System.Text.Json.Nodes;
 using DemoApp.Auth;
 using DemoApp.Features.Applications;
 using DemoApp.Features.Audience;
-using DemoApp.Features.Experiments;
 using DemoApp.Features.Live;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Predictions;
 using DemoApp.Features.Reports;
 using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Storage;
+using DemoApp.Features.Room.Experiments;
+using DemoApp.Features.Room.Questions;
 using DemoApp.Features.Sites;
 using DemoApp.Features.Strategies;
 using DemoApp.Features.Talk;
@@ -68,7 +68,7 @@ internal sealed class TestReplica : IAsyncDisposable
         services.AddSingleton(target).AddClusters(_ => clusters);
         services.AddTestdb(settings).AddSingletonWithRunningClock<TestdbMonitor>().AddHostedService<ClusterFollower>().AddApplications();
         services.AddSingleton(new PresenterOptions()).AddOperations(settings).AddTalk<ModelMeter>();
-        services.AddSingleton<RoomPredictions>().AddAudience(settings);
+        services.AddSingleton<RoomPredictions>().AddSingleton<PredictionObserver>().AddAudience(settings);
         if (reports is not null)
         {
             settings["Report:Directory"] = reports;

@@ -1,0 +1,40 @@
+using DemoApp.Features.Strategies;
+using DemoApp.Redis;
+
+namespace DemoApp.Features.Room.Experiments;
+
+/// <summary>What is known about the shown slide.</summary>
+/// <param name="Sample">The results on this slide.</param>
+internal sealed record ExperimentFacts(ShownExperiment Shown, Sample Sample)
+{
+    /// <summary>The results on the slide with the library's defaults.</summary>
+    public Sample Defaults { get; init; } = new([], AreTestClients: false);
+
+    /// <summary>What a client with the shop's timeout and circuit breaker has got in this outage. Null until that is measured.</summary>
+    public OutageWait? Breaker { get; init; }
+
+    /// <summary>What the probes say of the cluster's own database. Null if its status does not explain a failure.</summary>
+    public TestdbStatus? Database { get; init; }
+
+    public bool IsCauseHidden { get; init; }
+}
+
+/// <summary>The last result of each phone, or of each test client.</summary>
+internal sealed record Sample(ImmutableArray<ExperimentResult> Results, bool AreTestClients)
+{
+    public int Count => Results.Length;
+
+    public int Replied { get; } = Results.Count(result => result.Outcome == ExperimentOutcome.Replied);
+
+    public int Failed => Count - Replied;
+
+    /// <summary>What most requests got, and the median wait of those. Null without results.</summary>
+    public ExperimentResult? Typical => FindMedian(Replied > Failed ? ExperimentOutcome.Replied : ExperimentOutcome.Failed);
+
+    /// <returns>Null if no request had this outcome.</returns>
+    public ExperimentResult? FindMedian(ExperimentOutcome outcome)
+    {
+        ExperimentResult[] alike = [.. Results.Where(result => result.Outcome == outcome).OrderBy(result => result.WaitedMs)];
+        return alike is [] ? null : alike[(alike.Length - 1) / 2];
+    }
+}

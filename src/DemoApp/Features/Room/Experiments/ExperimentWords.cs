@@ -1,0 +1,163 @@
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Strategies;
+using DemoApp.Redis;
+
+namespace DemoApp.Features.Room.Experiments;
+
+/// <summary>Words a slide from its counts. It is pure, and assumes no outcome, because real clusters differ from the lab.</summary>
+internal static class ExperimentWords
+{
+    private const int MaxDots = 400;
+    private const string NoResult = "No request has ended yet.";
+
+    public static ExperimentView Describe(ExperimentFacts facts)
+    {
+        var (slide, sample) = (facts.Shown.Slide, facts.Sample);
+        var (replied, failed) = sample.AreTestClients ? (0, 0) : (sample.Replied, sample.Failed);
+        var view = new ExperimentView(
+            slide.Id, facts.Shown.Cluster, replied, failed, sample.AreTestClients, Headline: "", Explanation: null, slide.Code, Bars: [],
+            Dots: [], Legend: [], Conclusion: null, Note: sample.AreTestClients ? "No phone takes part, so ten test clients do." : null);
+        return slide.Id switch
+        {
+            Slides.Defaults => DescribeDefaults(view, facts),
+            Slides.Timeout => DescribeTimeout(view, facts),
+            Slides.OneConnection => DescribeOneConnection(AddDots(view, sample), facts),
+            _ => DescribeHedging(AddDots(view, sample), facts),
+        };
+    }
+
+    private static ExperimentView DescribeDefaults(ExperimentView view, ExperimentFacts facts)
+    {
+        var sample = facts.Sample;
+        var hangs = sample.Typical is { Outcome: ExperimentOutcome.Failed, WaitedMs: > 2000 };
+        return view with
+        {
+            Headline = DescribeWait("With the defaults", sample),
+            Explanation = $"Each {Noun(sample)} reads from the database, through StackExchange.Redis with its default settings.",
+            Bars = [.. CreateBar("library's defaults", sample.Typical, isCurrent: true)],
+            Conclusion = DescribeFailures(facts) + (hangs ? " A page that made this call would hang just as long." : ""),
+        };
+    }
+
+    private static ExperimentView DescribeTimeout(ExperimentView view, ExperimentFacts facts)
+    {
+        var (sample, before) = (facts.Sample, facts.Defaults);
+        var isSooner = sample.Replied == 0 && before.Replied == 0
+            && before.Typical?.WaitedMs - sample.Typical?.WaitedMs > OutageWait.NoticeableMs;
+        var sooner = sample.Count == 1 ? " It only fails sooner." : " They only fail sooner.";
+        var label = before.AreTestClients && !sample.AreTestClients ? "defaults (test clients)" : "library's defaults";
+        var breaker = facts.Breaker is { MostlyFailed: true } wait ? new ExperimentResult(ExperimentOutcome.Failed, wait.P50Ms) : null;
+        return view with
+        {
+            Headline = DescribeWait("With a timeout", sample),
+            Bars =
+            [
+                .. CreateBar(label, before.Typical, isCurrent: false),
+                .. CreateBar("with a timeout", sample.Typical, isCurrent: true),
+                .. CreateBar("the shop's breaker", breaker, isCurrent: false),
+            ],
+            Conclusion = DescribeFailures(facts) + (isSooner ? sooner : ""),
+        };
+    }
+
+    private static ExperimentView DescribeOneConnection(ExperimentView view, ExperimentFacts facts)
+    {
+        var sample = facts.Sample;
+        var service = facts.IsCauseHidden ? "" : "The Service chooses one of its databases for each connection. ";
+        var neighbour = sample is { AreTestClients: false, Replied: > 0, Failed: > 0 } ? " Look at your neighbour's." : "";
+        return view with
+        {
+            Headline = sample.Count == 0 ? "Over one connection, who gets a reply?" : $"{Capitalize(DescribeCounts(sample))}.",
+            Explanation = $"{service}Each {Noun(sample)} keeps its connection.{neighbour}",
+            Conclusion = sample.Count == 0 ? NoResult : null,
+        };
+    }
+
+    private static ExperimentView DescribeHedging(ExperimentView view, ExperimentFacts facts) => view with
+    {
+        Headline = facts.Sample.Count == 0 ? "With hedging, who gets a reply?" : $"With hedging, {DescribeCounts(facts.Sample)}.",
+        Explanation = "After 0.2 s without a reply, the request also goes over the next connection.",
+        Conclusion = facts switch
+        {
+            { Sample.Count: 0 } => NoResult,
+            { Sample.Failed: > 0 } => "Hedging only helps if one of the connections that it tries gets a reply in time.",
+            { IsCauseHidden: true } => "The shop's own client hedges too.",
+            _ => "The shop's own client hedges too. That is how it survives a Service with one silent database.",
+        },
+    };
+
+    private static string DescribeWait(string client, Sample sample)
+    {
+        var who = sample.AreTestClients ? "a test client" : "your phone";
+        return sample switch
+        {
+            { Count: 0 } => $"{client}, how long does {who} wait?",
+            { Replied: 0 } => $"{client}, {who} waits {sample.Typical!.Wait} for an error.",
+            _ => $"{client}, {DescribeCounts(sample)}.",
+        };
+    }
+
+    private static string DescribeCounts(Sample sample) => sample switch
+    {
+        { Count: 1, Failed: 0 } => $"the only {Noun(sample)} gets a reply",
+        { Count: 1 } => $"the only {Noun(sample)} gets no reply",
+        { Count: 2, Failed: 0 } => $"both {Noun(sample)}s get a reply",
+        { Failed: 0 } => $"all {sample.Count} {Noun(sample)}s get a reply",
+        { Replied: 0 } => $"none of the {sample.Count} {Noun(sample)}s gets a reply",
+        { Failed: 1 } => $"1 of {sample.Count} {Noun(sample)}s gets no reply",
+        _ => $"{sample.Failed} of {sample.Count} {Noun(sample)}s get no reply",
+    };
+
+    private static string DescribeFailures(ExperimentFacts facts)
+    {
+        var sample = facts.Sample;
+        if (sample.Count == 0)
+        {
+            return NoResult;
+        }
+        if (sample.Replied > 0)
+        {
+            return $"{string.Join(", and ", CreateLegend(sample).Select(legend => legend.Text))}.";
+        }
+
+        var failures = sample.Count switch
+        {
+            1 => "the request fails",
+            2 => "both requests fail",
+            _ => $"all {sample.Count} requests fail",
+        };
+        return facts switch
+        {
+            { IsCauseHidden: false, Database: TestdbStatus.Silent } => $"The database is silent, so {failures}.",
+            { IsCauseHidden: false, Database: TestdbStatus.Refused } => $"The database refuses connections, so {failures}.",
+            _ => $"{Capitalize(failures)}.",
+        };
+    }
+
+    private static ExperimentView AddDots(ExperimentView view, Sample sample) => view with
+    {
+        Dots = [.. sample.Results.Take(MaxDots).Select(result => result.Outcome)],
+        Legend = [.. CreateLegend(sample)],
+        Note = sample.Count > MaxDots ? $"The dots are {MaxDots} of the {sample.Count} phones." : view.Note,
+    };
+
+    private static IEnumerable<DotLegend> CreateLegend(Sample sample)
+    {
+        // Half of the replies come at once even with hedging, so their median would hide what the others have waited.
+        if (sample.Results.Where(result => result.Outcome == ExperimentOutcome.Replied).MaxBy(result => result.WaitedMs) is { } slowest)
+        {
+            yield return new(slowest.Outcome, $"{sample.Replied} {(sample.Replied == 1 ? "reply" : "replies")} within {slowest.Wait}");
+        }
+        if (sample.FindMedian(ExperimentOutcome.Failed) is { } error)
+        {
+            yield return new(error.Outcome, $"{sample.Failed} {(sample.Failed == 1 ? "error" : "errors")} after {error.Wait}");
+        }
+    }
+
+    private static WaitBar[] CreateBar(string label, ExperimentResult? median, bool isCurrent) =>
+        median is null ? [] : [new(label, median.Outcome, median.WaitedMs, median.Wait, isCurrent)];
+
+    private static string Noun(Sample sample) => sample.AreTestClients ? "test client" : "phone";
+
+    private static string Capitalize(string clause) => char.ToUpperInvariant(clause[0]) + clause[1..];
+}

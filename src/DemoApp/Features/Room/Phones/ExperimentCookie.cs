@@ -1,0 +1,62 @@
+using System.Globalization;
+using DemoApp.Features.Room.Experiments;
+using DemoApp.Features.Shop;
+
+namespace DemoApp.Features.Room.Phones;
+
+/// <summary>
+/// Keeps an attendee's own results of the experiment, so that every replica shows them at once, also after a restart. The value is the
+/// talk and a field for each slide, such as <c>TALK~f5503.2~f1001.0~r2.8~</c>. The room's counts never read it.
+/// </summary>
+internal static class ExperimentCookie
+{
+    private const string Name = "experiment";
+    private static readonly TimeSpan Life = TimeSpan.FromDays(1);
+
+    /// <summary>Returns the attendee's results in the running talk, or else in the last one.</summary>
+    public static OwnResults Read(HttpRequest request, RoomExperiment room)
+    {
+        var fields = CookieText.Find(request, Name).ToString().Split('~');
+        var own = OwnResults.None;
+        if (fields[0] != room.Talk)
+        {
+            return own;
+        }
+
+        foreach (var (slide, field) in ExperimentSlide.InOrder.Zip(fields.Skip(1)))
+        {
+            if (Parse(field) is { } result)
+            {
+                own = own.With(slide, result);
+            }
+        }
+        return own;
+    }
+
+    public static void Give(HttpContext context, string talk, OwnResults own)
+    {
+        var fields = ExperimentSlide.InOrder.Select(slide => Format(own.Find(slide)));
+        CookieText.Give(context, Name, string.Join('~', [talk, .. fields]), Life);
+    }
+
+    private static string Format(ExperimentResult? result)
+    {
+        if (result is null)
+        {
+            return "";
+        }
+
+        var outcome = result.Outcome == ExperimentOutcome.Replied ? 'r' : 'f';
+        return string.Create(CultureInfo.InvariantCulture, $"{outcome}{result.WaitedMs:0.0}");
+    }
+
+    private static ExperimentResult? Parse(string field)
+    {
+        if (field is not [('r' or 'f') and var outcome, .. var number]
+            || !decimal.TryParse(number, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var waitedMs))
+        {
+            return null;
+        }
+        return new(outcome == 'r' ? ExperimentOutcome.Replied : ExperimentOutcome.Failed, (double)waitedMs);
+    }
+}

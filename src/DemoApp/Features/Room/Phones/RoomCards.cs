@@ -1,0 +1,58 @@
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Room.Experiments;
+using DemoApp.Features.Room.Questions;
+using DemoApp.Platform.Edge;
+using DemoApp.Platform.Html;
+
+namespace DemoApp.Features.Room.Phones;
+
+/// <summary>Decides what the card above the attendees' pages shows. It only reads memory, so a fail page can use it.</summary>
+internal sealed class RoomCards(RoomPredictions predictions, RoomExperiment experiment, TakeawaysOffer takeaways, AttendeeAnswers answers)
+{
+    /// <summary>Changes whenever the pages have to show something else. Null while the room is shown nothing.</summary>
+    public string? Version => FindSubject()?.Version;
+
+    /// <param name="site">The shop whose page gets the card.</param>
+    public RoomCardModel Create(HttpContext http, string? site)
+    {
+        answers.Restore(http);
+        var subject = FindSubject();
+        var card = new RoomCardModel { Site = site, Version = subject?.Version };
+        // The console and the stage show all this themselves, and their framed shop is no phone.
+        if (http.Request.IsFramed())
+        {
+            return card;
+        }
+        return card with { Content = subject?.Describe(http, site), WasAnswerLate = LateAnswerCookie.IsSet(http.Request) };
+    }
+
+    private Subject? FindSubject()
+    {
+        if (experiment.Shown is { } shown)
+        {
+            return new(shown.Slide.Id, (http, site) => site == shown.Cluster ? DescribeStopwatch(http, shown.Slide) : null);
+        }
+
+        var question = predictions.Shown;
+        // A team can reach its ending while its last result is still shown.
+        if (takeaways.IsOn && question?.State != PredictionState.Open)
+        {
+            return new("takeaways", (_, _) => new TakeawaysCard());
+        }
+        return question is null ? null : new(RoomPredictions.VersionOf(question), (http, _) => answers.Describe(http, question));
+    }
+
+    private StopwatchCard DescribeStopwatch(HttpContext http, ExperimentSlide slide)
+    {
+        if (ExperimentCookie.Read(http.Request, experiment).Describe(slide) is not { } last)
+        {
+            return new(slide.Id, slide.Title, Last: null);
+        }
+
+        var outcome = last.Outcome == ExperimentOutcome.Replied ? "replied" : "failed";
+        return new(slide.Id, slide.Title, new(outcome, last.Wait, last.Sentence));
+    }
+
+    /// <summary>What the room sees. It is read once for a card, so that the card's version belongs to its content.</summary>
+    private sealed record Subject(string Version, Func<HttpContext, string?, CardContent?> Describe);
+}

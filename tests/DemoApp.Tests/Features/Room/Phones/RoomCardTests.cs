@@ -1,0 +1,131 @@
+using System.Net;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Room;
+using DemoApp.Features.Room.Phones;
+using DemoApp.Features.Room.Questions;
+using DemoApp.Tests.Features.Shop;
+using DemoApp.Tests.Platform.Html;
+using DemoApp.Tests.Running;
+using Microsoft.Extensions.DependencyInjection;
+using Xunit;
+
+namespace DemoApp.Tests.Features.Room.Phones;
+
+public sealed class RoomCardTests : IAsyncLifetime
+{
+    private const string Path = "/room-card?site=site-a";
+
+    private static readonly Prediction Open = new(Question.Pods.Id, PredictionState.Open, new(2030, 5, 6, 12, 0, 0, TimeSpan.Zero));
+    private static readonly Prediction Closed = Open with { State = PredictionState.Closed };
+
+    private IShopDatabase redis = null!;
+    private ShopHost host = null!;
+
+    private RoomPredictions Predictions => host.Services.GetRequiredService<RoomPredictions>();
+
+    private RoomExperiment Experiment => host.Services.GetRequiredService<RoomExperiment>();
+
+    private TakeawaysOffer Takeaways => host.Services.GetRequiredService<TakeawaysOffer>();
+
+    public async ValueTask InitializeAsync()
+    {
+        redis = await TestdbServer.StartAsync();
+        host = await ShopHost.StartAsync(redis.Port);
+        host.Cookies.Add(host.Client.BaseAddress!, new Cookie("cart", $"{1:x32}"));
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await host.DisposeAsync();
+        await redis.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task Card_ThroughATalk_HasItsTexts()
+    {
+        List<string> texts = [];
+        await ReadAsync("no slide");
+        Predictions.ShowTalk([Open], Question.Pods);
+        await ReadAsync("the question");
+        await AnswerAsync("works");
+        Predictions.ShowTalk([Closed], Question.Pods);
+        await ReadAsync("it has closed");
+        var decided = Open with { State = PredictionState.Decided, Result = "The shop timed out.", Counts = [new(Question.Works, 3)] };
+        Predictions.ShowTalk([decided], Question.Pods);
+        await ReadAsync("its result");
+        Predictions.ShowTalk([decided]);
+        Experiment.Show("talk", new(ExperimentSlide.Timeout, "site-a"));
+        await ReadAsync("before the first request");
+        host.Cookies.Add(host.Client.BaseAddress!, new Cookie("experiment", "talk~f5503.2~f1101.0~~"));
+        await ReadAsync("after it");
+        Experiment.Show("talk", null);
+        Takeaways.IsOn = true;
+        await ReadAsync("the closing screen");
+
+        Approved.Check("Screens/room-card.txt", string.Concat(texts));
+
+        async Task ReadAsync(string moment) =>
+            texts.Add(PageOutline.FromHtml($"<title>{moment}</title>{(await host.GetAsync(Path)).Body}"));
+    }
+
+    [Fact]
+    public async Task Card_WhenTheReplyToAChangedAnswerWasLost_ShowsTheCountedAnswer()
+    {
+        Predictions.ShowTalk([Open], Question.Pods);
+        await AnswerAsync("works");
+        var first = host.Cookies.GetAllCookies()["answer"]!.Value;
+        await AnswerAsync("refused");
+        host.Cookies.GetAllCookies()["answer"]!.Value = first;
+
+        Assert.Contains("""value="refused" aria-pressed="true">""", (await host.GetAsync(Path)).Body, StringComparison.Ordinal);
+        Predictions.ShowTalk([Closed], Question.Pods);
+        Assert.Contains("You predicted: <b>is refused</b>", (await host.GetAsync(Path)).Body, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task LateAnswer_OfABrowser_ReturnsToTheShopWithASentence_AndAProgramGets409()
+    {
+        Predictions.ShowTalk([Closed]);
+        var program = await AnswerAsync("works");
+        host.Client.DefaultRequestHeaders.Accept.ParseAdd("text/html");
+        var browser = await AnswerAsync("works");
+
+        Assert.Equal((HttpStatusCode.Conflict, HttpStatusCode.SeeOther), (program, browser));
+        Assert.Contains("so it does not count", PageOutline.FromHtml((await host.GetAsync(Path)).Body), StringComparison.Ordinal);
+        Predictions.ShowTalk([Open with { OpenedAt = Open.OpenedAt.AddHours(1) }], Question.Pods);
+        await AnswerAsync("works");
+        Assert.DoesNotContain("so it does not count", (await host.GetAsync(Path)).Body, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("/room-card?site=site-a", true)]
+    [InlineData("/room-card?site=site-b", false)]
+    [InlineData("/room-card?framed=&site=site-a", false)]
+    public async Task Stopwatch_IsOnlyOnPhonesOfTheTalksShop_ButEveryPageHasTheVersion(string path, bool hasStopwatch)
+    {
+        Experiment.Show("talk", new(ExperimentSlide.Hedging, "site-a"));
+
+        var card = (await host.GetAsync(path)).Body;
+
+        Assert.Equal(hasStopwatch, card.Contains("/api/v1/experiment", StringComparison.Ordinal));
+        Assert.Contains("data-version=\"hedging\"", card, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Takeaways_ReplaceATeamsLastResult_ButNoOpenQuestion()
+    {
+        var cards = host.Services.GetRequiredService<RoomCards>();
+        Takeaways.IsOn = true;
+
+        Predictions.ShowTeam([Closed]);
+        Assert.Equal("takeaways", cards.Version);
+        Predictions.ShowTeam([Open]);
+        Assert.Equal(RoomPredictions.VersionOf(Open), cards.Version);
+    }
+
+    private async Task<HttpStatusCode> AnswerAsync(string answer)
+    {
+        using var response = await host.PostAsync("/api/v1/predictions/pods", ("answer", answer), ("site", "site-a"));
+        return response.StatusCode;
+    }
+}
