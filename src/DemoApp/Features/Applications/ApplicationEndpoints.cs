@@ -44,7 +44,7 @@ internal sealed record ApplicationView(
         status.Site, status.Name, status.Library, status.Connections, status.CommandsPerSecond, status.GoneSince,
         status.Outage?.BackAfter?.TotalSeconds,
         status.Name == ApplicationStatus.Own, status.At, status.Outage is { } outage ? ApplicationOutageView.Of(outage) : null,
-        Applications.Finding.Of(status), status.Failover);
+        BehaviourWords.Describe(status), status.Failover);
 }
 
 /// <summary>An application's outage, with durations in seconds. A value is null if the database cannot tell.</summary>

@@ -6,7 +6,7 @@ namespace DemoApp.Kubernetes.Chaos;
 
 /// <summary>A NetworkChaos object of Chaos Mesh, whoever created it.</summary>
 /// <param name="Action">spec.action, such as partition or delay.</param>
-internal sealed partial record NetworkChaos(string Name, string Action, bool IsInjected) : Experiment(Plural, Name, IsInjected)
+internal sealed partial record NetworkChaos(string Name, string Action, bool IsInjected) : ChaosObject(Plural, Name, IsInjected)
 {
     public const string Group = "chaos-mesh.org";
     public const string Version = "v1alpha1";
@@ -43,7 +43,7 @@ internal sealed partial record NetworkChaos(string Name, string Action, bool IsI
 
     public DateTimeOffset? CreatedAt { get; init; }
 
-    public static ExperimentName Named(string name) => new(Plural, name);
+    public static ChaosName Named(string name) => new(Plural, name);
 
     /// <param name="rec">The name of the rec. Its database pods are named after it.</param>
     public static NetworkChaos From(ChaosResource chaos, string rec)

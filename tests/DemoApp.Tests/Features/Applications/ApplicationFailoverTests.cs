@@ -75,6 +75,6 @@ public sealed class ApplicationFailoverTests
             b with { Activity = new(At(inB.Since), At(inB.Last)) },
         ];
         (a, b) = (ApplicationFailover.Follow(all[0], all), ApplicationFailover.Follow(all[1], all));
-        return Finding.Of(a);
+        return BehaviourWords.Describe(a);
     }
 }

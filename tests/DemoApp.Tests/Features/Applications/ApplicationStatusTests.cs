@@ -146,7 +146,7 @@ public sealed class ApplicationStatusTests
         var cart = Seen(Seen([], "name=cart age=60", at: 0), "name=cart age=20", at: 80, Outage, Info($"{fields},name=cart"))[0];
         Assert.Equal((unanswered, wait), (cart.Outage!.Unanswered, cart.Outage.LongestWait?.TotalSeconds));
         Assert.Equal(wait is null ? null : true, cart.Outage.GaveUp);
-        Assert.StartsWith(finding, Finding.Of(cart), StringComparison.Ordinal);
+        Assert.StartsWith(finding, BehaviourWords.Describe(cart), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -8,7 +8,7 @@ namespace DemoApp.Features.Operations.Model;
 /// </summary>
 /// <param name="Federation">For each cluster, the dry run of each step that removes the federation.</param>
 internal sealed record Inventory(
-    ImmutableDictionary<string, ImmutableArray<Experiment>> Experiments, ImmutableDictionary<string, StepProgress?[]> Federation)
+    ImmutableDictionary<string, ImmutableArray<ChaosObject>> Experiments, ImmutableDictionary<string, StepProgress?[]> Federation)
 {
     public static Inventory Empty { get; } = new([], []);
 

@@ -8,7 +8,7 @@ namespace DemoApp.Features.Operations.Kinds.Faults;
 /// <summary>Explains what active faults mean for a repair, which recovers a database but cannot fix the network.</summary>
 internal static class FaultAdvice
 {
-    public static string NotRemoved(ClusterSnapshot cluster, IReadOnlyCollection<ExperimentName> stuck) =>
+    public static string NotRemoved(ClusterSnapshot cluster, IReadOnlyCollection<ChaosName> stuck) =>
         $"Chaos Mesh did not remove the fault {Wording.List(stuck.Select(one => one.Name))} in {cluster.Name}, so it may still be active. "
             + $"To see why: {cluster.Line(["describe", .. stuck.Select(one => $"{one}")])}";
 

@@ -23,8 +23,8 @@ internal static class FaultCleanup
     public static OperationStep Step(
         ClusterSnapshot cluster, ResetRequest request, ImmutableDictionary<string, string> decisions, ObservedState world)
     {
-        ExperimentName[] chosen =
-            [.. decisions.GetValueOrDefault(DecisionKey(cluster), "").Split(' ').Select(ExperimentName.Parse).OfType<ExperimentName>()];
+        ChaosName[] chosen =
+            [.. decisions.GetValueOrDefault(DecisionKey(cluster), "").Split(' ').Select(ChaosName.Parse).OfType<ChaosName>()];
         var command = chosen.Length == 0 ? null : cluster.Line(["delete", .. chosen.Select(name => $"{name}")]);
         var foreign = FindForeign(cluster, world);
         return new(cluster.Name, "delete-faults", $"{cluster.Name}: delete faults", command)
@@ -57,11 +57,11 @@ internal static class FaultCleanup
         let noun = chosen.Key == NetworkChaos.Plural ? "network fault" : "pod fault"
         select $"Deletes the {noun}{(chosen.Count() == 1 ? "" : "s")} {Wording.List(chosen)} in {cluster.Name}.";
 
-    public static bool MayEnd(Experiment experiment, ObservedState world) =>
+    public static bool MayEnd(ChaosObject experiment, ObservedState world) =>
         world.IsLab || experiment.IsOwn || experiment is { IsInjected: true, TouchesDatabase: true };
 
     /// <summary>Includes the objects that running operations are about to create.</summary>
-    private static IEnumerable<ExperimentName> Choose(ClusterSnapshot cluster, ResetRequest request, ObservedState world)
+    private static IEnumerable<ChaosName> Choose(ClusterSnapshot cluster, ResetRequest request, ObservedState world)
     {
         var left = LeavesForeign(cluster, request, world) ? FindForeign(cluster, world).Names : [];
         var expected = world.Running.Where(operation => operation.Clusters.Contains(cluster.Name))
@@ -74,8 +74,8 @@ internal static class FaultCleanup
 
     private static ForeignFaults FindForeign(ClusterSnapshot cluster, ObservedState world) => new(cluster, FindExisting(cluster, world));
 
-    private static IEnumerable<Experiment> FindExisting(ClusterSnapshot cluster, ObservedState world) =>
-        world.Inventory.Experiments.GetValueOrDefault(cluster.Name, cluster.Chaos.Faults.CastArray<Experiment>())
+    private static IEnumerable<ChaosObject> FindExisting(ClusterSnapshot cluster, ObservedState world) =>
+        world.Inventory.Experiments.GetValueOrDefault(cluster.Name, cluster.Chaos.Faults.CastArray<ChaosObject>())
             .Where(experiment => MayEnd(experiment, world));
 
     private static string DecisionKey(ClusterSnapshot cluster) => $"{cluster.Name}/faults";

@@ -7,11 +7,11 @@ using DemoApp.Kubernetes.Chaos;
 namespace DemoApp.Features.Operations.Kinds.Faults;
 
 /// <summary>Experiments in one cluster that DemoApp did not create. They may be another team's, so none is deleted unnoticed.</summary>
-internal sealed class ForeignFaults(ClusterSnapshot cluster, IEnumerable<Experiment> experiments)
+internal sealed class ForeignFaults(ClusterSnapshot cluster, IEnumerable<ChaosObject> experiments)
 {
     private static readonly StepFact<string> Deleted = new("deletedFaults");
 
-    public ImmutableArray<ExperimentName> Names { get; } = [.. experiments.Where(fault => !fault.IsOwn).Select(fault => fault.Id)];
+    public ImmutableArray<ChaosName> Names { get; } = [.. experiments.Where(fault => !fault.IsOwn).Select(fault => fault.Id)];
 
     /// <summary>Reads like "the fault networkchaos/soak in a, which DemoApp did not create".</summary>
     public string Description =>

@@ -6,7 +6,7 @@ namespace DemoApp.Kubernetes.Chaos;
 /// <summary>An object of Chaos Mesh, whoever created it.</summary>
 /// <param name="Resource">networkchaos or podchaos.</param>
 /// <param name="IsInjected">Whether it affects a pod now. A pending, paused, expired or rejected object does not.</param>
-internal record Experiment(string Resource, string Name, bool IsInjected)
+internal record ChaosObject(string Resource, string Name, bool IsInjected)
 {
     /// <summary>Whether DemoApp created it, or someone with DemoApp's manifest.</summary>
     public bool IsOwn { get; init; }
@@ -14,10 +14,10 @@ internal record Experiment(string Resource, string Name, bool IsInjected)
     /// <summary>Whether Chaos Mesh has selected a pod of the rec for it.</summary>
     public bool TouchesDatabase { get; init; }
 
-    public ExperimentName Id => new(Resource, Name);
+    public ChaosName Id => new(Resource, Name);
 
     /// <param name="rec">The name of the rec. Its database pods are named after it.</param>
-    public static Experiment From(string resource, ChaosResource chaos, string rec)
+    public static ChaosObject From(string resource, ChaosResource chaos, string rec)
     {
         // A kill is over at once, although its record stays Injected. While undoing fails, a record's phase is Injected/Wait.
         var isInjected = chaos.Spec?.Action is not ("pod-kill" or "container-kill")
@@ -35,9 +35,9 @@ internal record Experiment(string Resource, string Name, bool IsInjected)
 }
 
 /// <summary>Names an experiment as kubectl does: <c>networkchaos/link-cut</c>.</summary>
-internal sealed record ExperimentName(string Resource, string Name)
+internal sealed record ChaosName(string Resource, string Name)
 {
-    public static ExperimentName? Parse(string text) => text.Split('/') is [var resource, var name] ? new(resource, name) : null;
+    public static ChaosName? Parse(string text) => text.Split('/') is [var resource, var name] ? new(resource, name) : null;
 
     public override string ToString() => $"{Resource}/{Name}";
 }

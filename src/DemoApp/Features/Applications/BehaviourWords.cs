@@ -4,7 +4,7 @@ using DemoApp.Tester.Clients;
 namespace DemoApp.Features.Applications;
 
 /// <summary>Explains an application's behaviour during an outage, and adds the advice for its client.</summary>
-internal static class Finding
+internal static class BehaviourWords
 {
     /// <summary>Shorter delays are not reported, because users do not notice them.</summary>
     private static readonly TimeSpan Noticeable = TimeSpan.FromSeconds(1.5);
@@ -13,7 +13,7 @@ internal static class Finding
     private const double MinCommandRate = 0.1;
 
     /// <returns>Null if there is nothing to report yet.</returns>
-    public static string? Of(ApplicationStatus one)
+    public static string? Describe(ApplicationStatus one)
     {
         if (one.Failover is { } failover && !(failover.ReturnedAt < one.Outage?.Site.BeganAt))
         {

@@ -3,7 +3,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Features.Applications;
 
-public sealed class FindingTests
+public sealed class BehaviourWordsTests
 {
     private static readonly DateTimeOffset Start = new(2026, 1, 1, 12, 0, 0, TimeSpan.Zero);
 
@@ -23,11 +23,11 @@ public sealed class FindingTests
     [InlineData("ioredis 6.1.0", 1.0, true, 0.1, "No connection waited longer than 1.0 s; testdb cannot see queued requests.")]
     [InlineData("jedis 7.0", null, null, 0.1, null)]
     public void Finding_NamesWhatWasSeen_AndTheSettingBehindIt(string? library, double? wait, bool? gaveUp, double? back, string? said) =>
-        Assert.Equal(said, Finding.Of(Sight(library, wait, gaveUp, back, commands: 5)));
+        Assert.Equal(said, BehaviourWords.Describe(Sight(library, wait, gaveUp, back, commands: 5)));
 
     [Fact]
     public void Application_ThatHadNothingToDo_IsNotBlamedForBeingLate() =>
-        Assert.Null(Finding.Of(Sight("node-redis 5.12.1", null, null, 40, commands: 0)));
+        Assert.Null(BehaviourWords.Describe(Sight("node-redis 5.12.1", null, null, 40, commands: 0)));
 
     [Fact]
     public void Application_ThatBlocks_IsNotAdvisedATimeoutBelowItsRead()
@@ -35,7 +35,7 @@ public sealed class FindingTests
         var clients = ClientListEntry.ReadAll("name=worker flags=b lib-name=go-redis\nname=worker flags=N");
         var worker = Assert.Single(ApplicationStatus.Seen("a", [], clients, null, null, Start));
 
-        var finding = Finding.Of(worker with { Outage = Sight(null, 5, true, 4, commands: 5).Outage });
+        var finding = BehaviourWords.Describe(worker with { Outage = Sight(null, 5, true, 4, commands: 5).Outage });
 
         Assert.Contains("a timeout above their own", finding, StringComparison.Ordinal);
         Assert.DoesNotContain("timeout of 1 s", finding, StringComparison.Ordinal);
