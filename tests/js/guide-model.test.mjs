@@ -8,7 +8,8 @@ import { followCaption } from "../../wwwroot/js/shared/room-caption.js";
 import { loadScene, SCENES } from "./scenes.mjs";
 
 const cues = ["healthy", "break", "watch", "federate", "repair", "reset"].map((act) => ({ act, sees: act, say: [{ text: act, when: "Any" }] }));
-const speaker = { notes: { cues, slides: [], lessons: [], questions: [] }, hasPhones: true };
+const slideTable = { "ask-connections": { name: "the second question" } };
+const speaker = { notes: { cues, slides: [], lessons: [], questions: [] }, slideTable, hasPhones: true };
 
 function modelOf(scene, { isPresenter = true, isOnTop = false, laterMs = 0, mode, ...choices } = {}) {
   const { feed: recorded, now } = loadScene(scene), feed = { ...recorded, mode: mode ?? recorded.mode };

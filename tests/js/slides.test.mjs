@@ -11,6 +11,12 @@ const decided = {
   ...open, state: "decided", answered: 3000, counts: { works: 2000, timesOut: 1000 }, observed: "timesOut", result: "Late.",
 };
 
+const table = {
+  "ask-pods": { name: "the first question", asks: "pods", resultOf: null },
+  "result-pods": { name: "the first result", asks: null, resultOf: "pods" },
+  timeout: { name: "the timeout", asks: null, resultOf: null },
+};
+
 const talk = (change = {}, status = "playing") => ({
   id: "story-1", kind: "story", status, steps: [],
   story: {
@@ -36,8 +42,10 @@ test("Back_OnASlide_ShowsTheOneBefore_ThenTheDiagram_AndThenPauses", () => {
 });
 
 test("Cue_InATalkWithSlides_SaysWhatForwardDoes", () => {
-  assert.deepEqual([talk(), talk({ slide: "defaults" }, "paused"), talk({ slide: "timeout" })].map((story) => nextLine(story, NOW)),
+  const stories = [talk(), talk({ slide: "defaults" }, "paused"), talk({ slide: "timeout" })];
+  assert.deepEqual(stories.map((story) => nextLine(story, NOW, table)),
     ["Press forward (→) to show the first result.", "Paused. Forward shows the timeout.", "Press forward (→) to start Fail over."]);
+  assert.equal(nextLine(talk({ slides: ["of-a-later-release"] }), NOW, table), "Press forward (→) to show the next slide.");
 });
 
 test("Room_WithAttendeesOrAReachableAddress_HasPhones", () => {
@@ -48,28 +56,28 @@ test("Room_WithAttendeesOrAReachableAddress_HasPhones", () => {
 
 test("Question_IsAskedOnThePhones_OrByShowOfHands", () => {
   const question = { kind: "question", headline: "The shop…", answers: ["works", "times out"] };
-  assert.deepEqual([true, false].map((withPhones) => slideOf("ask-pods", { predictions: [open] }, withPhones)), [
+  assert.deepEqual([true, false].map((withPhones) => slideOf(table, "ask-pods", { predictions: [open] }, withPhones)), [
     { ...question, lead: "Predict, on your phone", foot: "1 has answered" }, { ...question, lead: "Predict, by show of hands", foot: "" },
   ]);
 });
 
 test("Result_MarksWhatHappened_OnlyOnceItIsDecided", () => {
-  assert.deepEqual(slideOf("result-pods", { predictions: [decided] }, true), {
+  assert.deepEqual(slideOf(table, "result-pods", { predictions: [decided] }, true), {
     kind: "result", lead: "The shop…", headline: "Late.", foot: "1,000 of 3,000 predicted that",
     tallies: [
       { text: "works", count: 2000, share: 1, hasHappened: false }, { text: "times out", count: 1000, share: 0.5, hasHappened: true },
     ],
   });
-  const closed = slideOf("result-pods", { predictions: [{ ...decided, state: "closed", observed: null, result: null }] }, true);
+  const closed = slideOf(table, "result-pods", { predictions: [{ ...decided, state: "closed", observed: null, result: null }] }, true);
   assert.deepEqual([closed.headline, closed.foot, closed.tallies.some(({ hasHappened }) => hasHappened)],
     ["The outage is about to show the answer.", "", false]);
 });
 
 test("Slide_WhoseFiguresAreOlderThanItself_IsNotDrawn", () => {
   const experiment = { slide: "defaults" }, audience = { predictions: [open], experiment };
-  assert.deepEqual(["defaults", "timeout", "result-pods", "ask-connections"].map((name) => slideOf(name, audience, true)),
+  assert.deepEqual(["defaults", "timeout", "result-pods", "ask-connections"].map((name) => slideOf(table, name, audience, true)),
     [{ kind: "experiment", experiment }, null, null, null]);
-  assert.equal(slideOf("ask-pods", null, true), null);
+  assert.equal(slideOf(table, "ask-pods", null, true), null);
 });
 
 test("Dots_GetTheLargestSizeAtWhichSomeNumberOfRowsFits", () => {
@@ -82,7 +90,8 @@ test("SlideLines_LeaveOutWhatWasNotObserved", () => {
     cue("result-pods", ["Any", "{result}"], ["Any", "{right} of {answered}."], ["Any", "So."]),
     cue("hedging", ["IfAllReply", "All."], ["IfSomeFail", "Some."]),
   ];
-  const linesOn = (slide, predictions, experiment) => slideLinesOf(cues, talk({ slide, predictions }), experiment, { hasPhones: true });
+  const linesOn = (slide, predictions, experiment) =>
+    slideLinesOf(cues, table, talk({ slide, predictions }), experiment, { hasPhones: true });
   assert.deepEqual([decided, { ...decided, counts: {} }, open].map((prediction) => linesOn("result-pods", [prediction])),
     [["Late.", "1000 of 3000.", "So."], ["Late.", "So."], ["So."]]);
   const served = { slide: "hedging", failed: 0, dots: ["replied"] };

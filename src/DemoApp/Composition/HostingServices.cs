@@ -75,8 +75,8 @@ internal static class HostingServices
         return new(site => sites.Find(site)?.IsDown == true, () => refresh.Seconds)
         {
             HasPods = target.HasKubernetes,
-            Card = cards.Create,
-            CardVersion = () => cards.Version,
+            Card = (http, site) => cards.Create(http, site, HasTakeaways()),
+            CardVersion = () => cards.FindVersion(HasTakeaways()),
             IsCauseHidden = () => hidden.IsOn,
             IsStarting = site => observed.Value.Clusters.Any(cluster => cluster.Name == site && cluster.Diagnosis.IsStarting),
             IsCutOff = site => clusters.Find(site)?.Error is not null || sites.Find(site)?.Health.TunnelError is not null,
@@ -84,6 +84,9 @@ internal static class HostingServices
                 sites.Find(site) is { Health: { Talks: true, Remedy: null } } or { Config.Access.Keys: KeyOwnership.Foreign },
             FailPage = site => observed.Value.Clusters.FirstOrDefault(cluster => cluster.Name == site)?.FailPage ?? FailPageStatus.Unknown,
         };
+
+        // The takeaways would give a hidden cause away.
+        bool HasTakeaways() => observed.Value.Outage.HasTakeaways && !hidden.IsOn;
     }
 
     private static SessionFile Sessions(IServiceProvider services)

@@ -15,12 +15,7 @@ public sealed class SpeakerNotesTests
     public void Cues_CoverEveryActInOrder() => Assert.Equal(StoryActs.All, Notes.Cues.Select(cue => cue.Act).Distinct());
 
     [Fact]
-    public void Cues_CoverEverySlideInOrder() => Assert.Equal(
-        [
-            Slides.AskPods, Slides.ResultPods, Slides.Defaults, Slides.Timeout, Slides.AskConnections, Slides.OneConnection,
-            Slides.ResultConnections, Slides.Hedging,
-        ],
-        Notes.Slides.Select(cue => cue.Id));
+    public void Cues_CoverEverySlideInOrder() => Assert.Equal(Slide.All.Select(slide => slide.Id), Notes.Slides.Select(cue => cue.Id));
 
     [Fact]
     public void Lines_OfTheBreak_CanBeSaidWhileThe500Lasts()

@@ -1,6 +1,5 @@
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Room;
 using DemoApp.Features.Room.Questions;
 using DemoApp.Features.Talk.Stories;
 using Xunit;
@@ -19,7 +18,7 @@ public sealed class SlideTableTests
     [Fact]
     public void Slide_WhileItFits_StaysHoweverLongThePresenterTalks()
     {
-        var story = StorySlides.Show(Play($"Federate; ask-pods; {Silent}"), Slides.ResultPods);
+        var story = StorySlides.Show(Play($"Federate; ask-pods; {Silent}"), "result-pods");
 
         Assert.Same(story, StorySlides.Follow(story, Observe($"{Silent}, silent after=3600")));
     }
@@ -27,13 +26,13 @@ public sealed class SlideTableTests
     [Fact]
     public void Slide_ThatNoLongerFits_LeavesTheStage()
     {
-        var story = StorySlides.Show(Play($"Federate; ask-pods; {Silent}"), Slides.Timeout);
+        var story = StorySlides.Show(Play($"Federate; ask-pods; {Silent}"), "timeout");
 
-        Assert.Equal((Slides.Timeout, null), (story.Slide, StorySlides.Follow(story, Observe($"{Silent}, ok")).Slide));
+        Assert.Equal(("timeout", null), (story.Slide, StorySlides.Follow(story, Observe($"{Silent}, ok")).Slide));
     }
 
     [Fact]
-    public void Slide_OfAnotherWait_IsNotShown() => Assert.Null(StorySlides.Show(Play("Break; ; ok"), Slides.Hedging).Slide);
+    public void Slide_OfAnotherWait_IsNotShown() => Assert.Null(StorySlides.Show(Play("Break; ; ok"), "hedging").Slide);
 
     [Fact]
     public void Wait_WithoutSlidesOrAfterAFailedAct_HasNone()

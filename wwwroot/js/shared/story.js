@@ -3,9 +3,10 @@
 import { TITLES } from "./acts.js";
 import { duration } from "./format.js";
 import { clickerStep, isBlankKey } from "./keys.js";
-import { nextSlide, previousSlide, SLIDE_NAMES } from "./slides/order.js";
+import { nextSlide, previousSlide } from "./slides/order.js";
 
 /** @import { Feed, Story } from "../../../tests/checks/types/api.js" */
+/** @import { SlideTable } from "./slides/table.js" */
 /** @typedef {"next" | "pause" | "resume" | { slide: string | null }} Command Without a slide, the stage shows the clusters again. */
 
 const ACTS = Object.keys(TITLES);
@@ -94,27 +95,33 @@ export function waitLine(operation) {
  * Tells the presenter what to press, or what happens without a press.
  * @param {Story} operation
  * @param {number} now The server's time in milliseconds.
+ * @param {SlideTable} table
  */
-export function nextLine(operation, now) {
+export function nextLine(operation, now, table = {}) {
   const { next, nextAt, begunAt, waitsFor, hurry } = operation.story, title = TITLES[next];
-  if (operation.status === "paused") return pausedLine(operation, now);
+  if (operation.status === "paused") return pausedLine(operation, now, table);
   if (hurry) return `${waitLine(operation)} The next act is queued.`;
   if (forwardCommand(operation, now) === "wait") return `Press nothing. ${waitLine(operation)}`;
   if (begunAt || waitsFor) return waitLine(operation);
   const slide = forwardSlide(operation, now);
-  if (slide !== null) return `Press forward (→) to show ${SLIDE_NAMES[slide]}.`;
+  if (slide !== null) return `Press forward (→) to show ${nameOf(table[slide])}.`;
   if (nextAt === null && next === "reset") return "Press forward (→) for the takeaways. That also resets everything.";
   if (nextAt === null) return `Press forward (→) to start ${title}.`;
   const seconds = Math.ceil((Date.parse(nextAt) - now) / 1000);
   return seconds > 0 ? `${title} begins in ${duration(seconds * 1000)}.` : IN_PROGRESS[next];
 }
 
-/** @param {Story} operation @param {number} now */
-function pausedLine(operation, now) {
+/** @param {SlideTable[string]} slide */
+function nameOf(slide) {
+  return slide?.name ?? "the next slide";
+}
+
+/** @param {Story} operation @param {number} now @param {SlideTable} table */
+function pausedLine(operation, now, table) {
   const { next, begunAt, waitsFor } = operation.story, paused = waitsFor ? `Paused: ${waitsFor}` : "Paused.";
   if (next === "watch") return `${paused} The pods do not wait, but no further act starts.`;
   const slide = forwardSlide(operation, now);
-  if (slide !== null) return `${paused} Forward shows ${SLIDE_NAMES[slide]}.`;
+  if (slide !== null) return `${paused} Forward shows ${nameOf(table[slide])}.`;
   const startsAct = begunAt === null && forwardCommand(operation, now) === "next";
   if (startsAct && next === "reset") return `${paused} Forward shows the takeaways, and also resets everything.`;
   return `${paused} Forward ${startsAct ? `starts ${TITLES[next]}` : "resumes"}.`;

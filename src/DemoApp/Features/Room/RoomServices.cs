@@ -11,12 +11,11 @@ internal static class RoomServices
     {
         services.AddSingleton<RoomPredictions>();
         services.AddSingleton<PredictionObserver>();
-        services.AddSingleton<RoomExperiment>();
         services.AddSingleton<ExperimentRunner>();
         services.AddSingleton<TestClients>();
         services.AddSingleton<ExperimentObserver>();
         services.AddHostedService<ExperimentFollower>();
-        services.AddSingleton<TakeawaysOffer>();
+        services.AddSingleton<RoomExchange>();
         services.AddSingleton<AttendeeAnswers>();
         services.AddSingleton<RoomCards>();
     }

@@ -1,6 +1,6 @@
 using DemoApp.Features.Live;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Room;
+using DemoApp.Features.Room.Experiments;
 using DemoApp.Features.Room.Phones;
 using DemoApp.Features.Room.Questions;
 using DemoApp.Platform.Assets;
@@ -31,7 +31,7 @@ internal static class TakeawaysEndpoints
             from prediction in services.GetRequiredService<RoomPredictions>().Current
             where prediction.State == PredictionState.Decided
             select new Guess(prediction, answers.FindOwn(http.Request, prediction));
-        var results = ExperimentCookie.Read(http.Request, services.GetRequiredService<RoomExperiment>());
+        var results = ExperimentCookie.Read(http.Request, services.GetRequiredService<ExperimentRunner>().Results?.Talk);
         var outage = services.GetRequiredService<ObservationStream>().Outage;
 
         http.Response.Headers.CacheControl = "no-store";

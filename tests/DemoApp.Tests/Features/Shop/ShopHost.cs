@@ -3,7 +3,7 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using DemoApp.Features.Applications;
 using DemoApp.Features.Audience;
-using DemoApp.Features.Room;
+using DemoApp.Features.Room.Experiments;
 using DemoApp.Features.Room.Phones;
 using DemoApp.Features.Room.Questions;
 using DemoApp.Features.Shop;
@@ -48,6 +48,9 @@ internal sealed partial class ShopHost : IAsyncDisposable
         set => handler.CookieContainer = value;
     }
 
+    /// <summary>Stands in for the closing screen, which this host does not have.</summary>
+    public bool HasTakeaways { get; set; }
+
     public IServiceProvider Services => app.Services;
 
     public TestdbMonitor Monitor => app.Services.GetRequiredService<TestdbMonitor>();
@@ -82,7 +85,8 @@ internal sealed partial class ShopHost : IAsyncDisposable
         builder.Services.AddApplications();
         builder.Services.AddSingleton(new CookieKey("a secret of all replicas", builder.Configuration[DemoSetting] ?? "the first lab"));
         builder.Services.AddAudience(builder.Configuration).AddShop(builder.Configuration).AddTestdb(builder.Configuration).AddFailures();
-        AddRoomCard(builder.Services);
+        ShopHost? host = null;
+        AddRoomCard(builder.Services, () => host!.HasTakeaways);
         var isLab = builder.Configuration.GetValue<bool>(LabSetting);
         builder.Services.Configure<TestdbOptions>(options => options.FixedKeys = isLab ? [] : ShopKeys.Fixed);
         var app = builder.Build();
@@ -94,7 +98,7 @@ internal sealed partial class ShopHost : IAsyncDisposable
         app.MapAnswers();
         app.MapGet("/mistake", (Func<string>)(() => throw new InvalidOperationException("a secret")));
         await app.StartAsync(TestContext.Current.CancellationToken);
-        var host = new ShopHost(app);
+        host = new ShopHost(app);
         return host;
     }
 
@@ -146,11 +150,13 @@ internal sealed partial class ShopHost : IAsyncDisposable
         await app.DisposeAsync();
     }
 
-    private static void AddRoomCard(IServiceCollection services)
+    private static void AddRoomCard(IServiceCollection services, Func<bool> hasTakeaways)
     {
-        services.AddSingleton<RoomPredictions>().AddSingleton<RoomExperiment>().AddSingleton<TakeawaysOffer>();
-        services.AddSingleton<AttendeeAnswers>().AddSingleton<RoomCards>();
-        services.AddSingleton(provider => RoomStatus.Unknown with { Card = provider.GetRequiredService<RoomCards>().Create });
+        services.AddSingleton<RoomPredictions>().AddSingleton<ExperimentRunner>().AddSingleton<AttendeeAnswers>().AddSingleton<RoomCards>();
+        services.AddSingleton(provider => RoomStatus.Unknown with
+        {
+            Card = (http, site) => provider.GetRequiredService<RoomCards>().Create(http, site, hasTakeaways()),
+        });
     }
 
     [GeneratedRegex("name=\"cart\" value=\"(\\w+)\"")]

@@ -4,6 +4,7 @@ import { cancelOperation, closeLesson, showLessonResult, tellStory } from "../..
 import { isForClicker } from "../../shared/keys.js";
 import { createLessonClicker, isFinale } from "../../shared/lessons.js";
 import { hasPhones } from "../../shared/slides/model.js";
+import { readSlideTable } from "../../shared/slides/table.js";
 import { clickerWord, shownSlide } from "../../shared/story.js";
 import { createActionDialog } from "../operations/action-dialog.js";
 import { followInvitation } from "../talk/invitation.js";
@@ -27,6 +28,7 @@ import { closeFolds, revealAct } from "./reveal.js";
 /** @param {Hosts} hosts @param {TalkHandlers} handlers @param {{ ask: () => unknown, current: () => Audience | null }} audience */
 export function createGuideControls(hosts, { onChoice, onSlide }, audience) {
   const { dataset } = hosts.guide, notes = JSON.parse(dataset.notes ?? "{}"), explanations = JSON.parse(dataset.explanations ?? "[]");
+  const slideTable = readSlideTable();
   const dialog = createActionDialog({ onToggle: (hasDialog) => onChoice({ hasDialog }) });
   const talk = createTalkView({ notes, onCommand: tell }), next = createNextAction({ onPress });
   const commands = createCommands(dataset.kubeconfig);
@@ -38,7 +40,7 @@ export function createGuideControls(hosts, { onChoice, onSlide }, audience) {
 
   /** @returns {import("../talk/script.js").Speaker} */
   function speaker() {
-    return { notes, audience: audience.current(), hasPhones: hasPhones(invitation.current(), audience.current()) };
+    return { notes, slideTable, audience: audience.current(), hasPhones: hasPhones(invitation.current(), audience.current()) };
   }
 
   /** Resolves when the page shows the effect: the operation, or the dialog. @param {Action} action */

@@ -16,7 +16,7 @@ export function talkGuideOf(feed, story, room, browser) {
   const layout = layoutOf(feed, browser, true), controls = spokenControlsOf(feed, room, browser, layout);
   controls.button = { label: "Next act", press: { command: storyCommand(story, room.now) } };
   if (story.story.hasSlides) controls.slides = slidePressesOf(story, room.now);
-  controls.cue = nextLine(story, room.now);
+  controls.cue = nextLine(story, room.now, browser.speaker?.slideTable);
   controls.progress.result = null;
   // A strip has room for one more button, and a talk needs Pause more than Start over.
   if (layout.isStrip) controls.foot = { ...controls.foot, startOver: null, toggle: story.status === "paused" ? "resume" : "pause" };

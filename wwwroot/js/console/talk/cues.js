@@ -1,6 +1,5 @@
 // @ts-check
 // Selects the rows of the speaker notes that belong to a state of the talk. Pure.
-import { RESULTS } from "../../shared/slides/model.js";
 
 /** @import { Experiment, Lesson, Story } from "../../../../tests/checks/types/api.js" */
 /** @import { Mechanism } from "../../shared/failover-words.js" */
@@ -46,13 +45,14 @@ export function linesOf(cue, { hasPhones, clusters, refuses, mechanism, replies 
 /**
  * Returns what to say on the story's slide. A line is left out while a figure in it is not known, such as the score after a show of hands.
  * @param {SlideCue[]} cues
+ * @param {import("../../shared/slides/table.js").SlideTable} table
  * @param {Story} operation
  * @param {Experiment | null | undefined} experiment
  * @param {Parameters<typeof linesOf>[1]} setup
  */
-export function slideLinesOf(cues, { story }, experiment, setup) {
+export function slideLinesOf(cues, table, { story }, experiment, setup) {
   const cue = cues.find(({ id }) => id === story.slide) ?? { say: [] };
-  const figures = figuresOf(story.predictions?.find(({ id }) => id === RESULTS[story.slide ?? ""]));
+  const figures = figuresOf(story.predictions?.find(({ id }) => id === table[story.slide ?? ""]?.resultOf));
   const replies = experiment?.slide === story.slide ? repliesOf(experiment) : null;
   return linesOf(cue, { ...setup, replies })
     .filter((line) => line.match(FIGURE)?.every((name) => name in figures) ?? true)

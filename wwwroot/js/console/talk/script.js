@@ -10,7 +10,8 @@ import { clusterState } from "../../shared/words.js";
 import { cueOf, finaleOf, linesOf, previewOf, slideLinesOf, upcomingCue } from "./cues.js";
 
 /** @import { Audience, Feed } from "../../../../tests/checks/types/api.js" */
-/** @typedef {{ notes: import("./cues.js").Notes, hasPhones: boolean, audience: Audience | null }} Speaker */
+/** @import { SlideTable } from "../../shared/slides/table.js" */
+/** @typedef {{ notes: import("./cues.js").Notes, slideTable: SlideTable, hasPhones: boolean, audience: Audience | null }} Speaker */
 /**
  * @typedef {object} Script
  * @property {string} title
@@ -23,7 +24,7 @@ import { cueOf, finaleOf, linesOf, previewOf, slideLinesOf, upcomingCue } from "
  */
 
 /** @param {Feed} feed @param {import("../guide/model.js").Room} room @param {Speaker} speaker @returns {Script | null} */
-export function scriptOf(feed, { story, ending, lesson, waits }, { notes, hasPhones, audience }) {
+export function scriptOf(feed, { story, ending, lesson, waits }, { notes, slideTable, hasPhones, audience }) {
   if (ending !== null && isFinale(feed)) {
     // After a reload, the feed may no longer list the story.
     const startedAt = story !== null && story.id === ending.story ? story.startedAt : ending.beganAt;
@@ -48,6 +49,7 @@ export function scriptOf(feed, { story, ending, lesson, waits }, { notes, hasPho
   const name = shownSlide(story);
   if (name === null) return script;
 
-  const slide = slideOf(name, audience, hasPhones), lines = slideLinesOf(notes.slides, story, audience?.experiment, setup);
+  const slide = slideOf(slideTable, name, audience, hasPhones);
+  const lines = slideLinesOf(notes.slides, slideTable, story, audience?.experiment, setup);
   return { ...script, position: `, ${slidePosition(story.story)}`, lines, upcoming: slide?.kind === "question" ? slide.foot : "" };
 }

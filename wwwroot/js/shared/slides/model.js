@@ -8,11 +8,6 @@
 /** @typedef {{ kind: "result", lead: string, headline: string, tallies: Tally[], foot: string }} ResultSlide */
 /** @typedef {QuestionSlide | ResultSlide | { kind: "experiment", experiment: Experiment }} Slide */
 
-/** @type {Record<string, string>} */
-const ASKS = { "ask-pods": "pods", "ask-connections": "connections" };
-/** The question whose result each slide has. @type {Record<string, string>} */
-export const RESULTS = { "result-pods": "pods", "result-connections": "connections" };
-
 /**
  * Whether the room takes part on its phones. They may also have come through an address that DemoApp does not know, such as a tunnel's.
  * @param {import("../api.js").Invitation | null} invitation
@@ -24,16 +19,18 @@ export function hasPhones(invitation, audience) {
 
 /**
  * Returns null while the room's figures are older than the slide.
+ * @param {import("./table.js").SlideTable} table
  * @param {string} name
  * @param {Pick<Audience, "predictions" | "experiment"> | null} audience
  * @param {boolean} withPhones
  * @returns {Slide | null}
  */
-export function slideOf(name, audience, withPhones) {
+export function slideOf(table, name, audience, withPhones) {
   if (audience?.experiment?.slide === name) return { kind: "experiment", experiment: audience.experiment };
-  const prediction = audience?.predictions.find(({ id }) => id === (ASKS[name] ?? RESULTS[name]));
+  const row = table[name];
+  const prediction = audience?.predictions.find(({ id }) => id === (row?.asks ?? row?.resultOf));
   if (prediction === undefined) return null;
-  if (name in ASKS) return questionOf(prediction, withPhones);
+  if (row?.asks) return questionOf(prediction, withPhones);
   return prediction.state === "open" ? null : resultOf(prediction);
 }
 

@@ -1,19 +1,7 @@
 // @ts-check
-// Names a talk's slides, and finds the neighbours of the one that is shown. The server lists those of the current wait. Pure.
+// Finds the neighbours of the slide that is shown. The server lists those of the current wait. Pure.
 
 /** @typedef {{ slides?: string[], slide?: string | null }} Deck */
-
-/** Each name completes "Press forward to show". @type {Record<string, string>} */
-export const SLIDE_NAMES = {
-  "ask-pods": "the first question",
-  "result-pods": "the first result",
-  defaults: "the library's defaults",
-  timeout: "the timeout",
-  "ask-connections": "the second question",
-  "one-connection": "the kept connections",
-  "result-connections": "the second result",
-  hedging: "hedging",
-};
 
 /** Returns the first slide while none is shown, and null after the last one. @param {Deck} deck */
 export function nextSlide({ slides = [], slide }) {

@@ -3,6 +3,7 @@
 import { el, sentence } from "../dom.js";
 import { recordText } from "../dom/text.js";
 import { dotSizeOf, slideOf } from "./model.js";
+import { readSlideTable } from "./table.js";
 
 /** @import { Audience, Experiment } from "../../../../tests/checks/types/api.js" */
 /** @import { QuestionSlide, ResultSlide, Slide, Tally } from "./model.js" */
@@ -12,6 +13,7 @@ import { dotSizeOf, slideOf } from "./model.js";
  * @param {{ heading: "h1" | "h2", onTurn: () => void }} options `onTurn` asks for the room's figures, which a new slide needs at once.
  */
 export function createSlideView(host, { heading, onTurn }) {
+  const table = readSlideTable();
   /** @type {string | null} */
   let turnedTo = null;
 
@@ -28,7 +30,7 @@ export function createSlideView(host, { heading, onTurn }) {
       }
 
       // Until its figures arrive, a slide leaves the screen as it is, so that the diagram does not flash between two slides.
-      const slide = slideOf(name, audience, withPhones);
+      const slide = slideOf(table, name, audience, withPhones);
       if (slide === null) return;
       host.hidden = false;
       Object.assign(host.dataset, { slide: name, kind: slide.kind });

@@ -3,8 +3,7 @@ using DemoApp.Features.Audience;
 using DemoApp.Features.Live;
 using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Runs;
-using DemoApp.Features.Room.Experiments;
-using DemoApp.Features.Room.Questions;
+using DemoApp.Features.Room;
 using DemoApp.Kubernetes;
 using DemoApp.Platform.Files;
 
@@ -15,8 +14,8 @@ namespace DemoApp.Features.Reports.Storage;
 /// process writes only its own, and reads the others from the watch.
 /// </summary>
 internal sealed class ReplicaRegistry(
-    ClusterRecords records, AudienceView audience, RoomPredictions predictions, ExperimentRunner experiment, ReportOptions options,
-    TimeProvider time, ILogger<ReplicaRegistry> logger)
+    ClusterRecords records, AudienceView audience, RoomExchange room, ReportOptions options, TimeProvider time,
+    ILogger<ReplicaRegistry> logger)
 {
     private const string Prefix = "demoapp-replica-";
     private const string Key = "replica.v1";
@@ -39,38 +38,22 @@ internal sealed class ReplicaRegistry(
     public SharedRun Find(RunShare share) => new(own, share, ReadPeers(), time.GetUtcNow());
 
     /// <summary>From now on, adds the answers and results that other replicas publish, also those of one that has gone.</summary>
-    public void FollowRoom() => records.Subscribe(() =>
-    {
-        var peers = ReadPeers();
-        predictions.Merge([.. peers.SelectMany(peer => new[] { peer.EarlierAnswers, peer.Answers }).OfType<AnswerShare>()]);
-        experiment.Merge(peers.Select(peer => peer.Experiment).OfType<ExperimentShare>());
-    });
+    public void FollowRoom() => records.Subscribe(() => room.Merge(ReadPeers()));
 
     /// <summary>Writes after new answers or counts, when a run has begun, ended or was saved, and otherwise for each heartbeat.</summary>
     public async Task PublishAsync(IReadOnlyList<RunShare> runs, bool hasStopped, CancellationToken ct)
     {
         var (now, peers) = (time.GetUtcNow(), ReadPeers());
         audience.Peers = [.. peers.Where(peer => peer.IsAliveAt(now)).Select(peer => peer.Audience)];
-        var (earlier, answers) = ShareAnswers();
-        var results = experiment.Share;
-        var hasRoomChanged = (earlier, answers, results?.Counts) != (own.EarlierAnswers, own.Answers, own.Experiment?.Counts);
-        var hasNews = hasStopped || hasRoomChanged || !runs.Select(Milestones).SequenceEqual(own.Runs.Select(Milestones));
+        var next = room.Fill(own);
+        var hasNews = hasStopped || next.HasNewsSince(own) || !runs.Select(Milestones).SequenceEqual(own.Runs.Select(Milestones));
         if (!hasNews && (now - own.At).Duration() < ReplicaRecord.Heartbeat)
         {
             return;
         }
 
         var attendees = hasStopped ? AudienceShare.Empty : audience.CreateShare();
-        var next = own with
-        {
-            At = now,
-            HasStopped = hasStopped,
-            Runs = runs,
-            Audience = attendees,
-            Answers = answers,
-            EarlierAnswers = earlier,
-            Experiment = results,
-        };
+        next = next with { At = now, HasStopped = hasStopped, Runs = runs, Audience = attendees };
         await records.PutAsync(own.Name, "replica", [new(Key, JsonSerializer.Serialize(next, LiveMessage.Options))], ct);
         own = next;
         foreach (var gone in peers.Where(peer => now - peer.At > Retention))
@@ -92,13 +75,6 @@ internal sealed class ReplicaRegistry(
         // Version 0.11 stored no attendees.
         return replica with { Audience = replica.Audience ?? AudienceShare.Empty };
     }
-
-    /// <summary>By the time that two questions' answers outgrow a ConfigMap, those to the first have long been exchanged.</summary>
-    private (AnswerShare? Earlier, AnswerShare? Latest) ShareAnswers() => predictions.Shares switch
-    {
-        [var first, var second] when first.Count + second.Count <= AnswerStore.MaxAttendees => (first, second),
-        var shares => (null, shares.LastOrDefault()),
-    };
 
     private ReplicaRecord? Read(ClusterRecord record) => unreadable.Read($"ConfigMap {record.Name}", () => Parse(record));
 

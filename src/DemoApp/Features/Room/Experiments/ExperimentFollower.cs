@@ -7,15 +7,13 @@ namespace DemoApp.Features.Room.Experiments;
 
 /// <summary>Follows the last talk with slides on every replica: it opens and closes the connections, and shows the slide.</summary>
 internal sealed class ExperimentFollower(
-    OperationLog operations, RoomExperiment room, ExperimentRunner runner, TestClients testClients, TestdbOptions testdb,
-    IHostApplicationLifetime lifetime, TimeProvider time, ILogger<ExperimentFollower> logger) : IHostedService
+    OperationLog operations, ExperimentRunner runner, TestClients testClients, TestdbOptions testdb, IHostApplicationLifetime lifetime,
+    TimeProvider time, ILogger<ExperimentFollower> logger) : IHostedService
 {
     private readonly Lock gate = new();
     private readonly ErrorBoundary boundary = new(logger);
+    private readonly Dictionary<Destination, AssignedConnections> open = [];
 
-    private Dictionary<string, ConnectionSet> own = [];
-    private FederatedClients? federated;
-    private (ResultStore Phones, ResultStore TestClients)? results;
     private Task closing = Task.CompletedTask;
     private volatile bool hasStopped;
 
@@ -40,84 +38,59 @@ internal sealed class ExperimentFollower(
         {
             var talk = operations.Current.FirstOrDefault(operation => operation.Story is { HasSlides: true });
             // A talk that repeats has a new experiment in each round.
-            var name = talk is null ? null : AudienceView.Hash($"{talk.Id} {talk.Story!.Round}");
+            var results = runner.KeepResults(talk is null ? null : AudienceView.Hash($"{talk.Id} {talk.Story!.Round}"));
             var story = talk is { IsRunning: true } && !hasStopped ? talk.Story : null;
-            var site = testdb.Sites.FirstOrDefault(known => known.Name == story?.Cluster);
 
-            ConnectionSet[] unused = [.. KeepOwnLocked(isWanted: story is not null), .. KeepFederatedLocked(story, site)];
-            var trial = site is null ? null : FindTrialLocked(name!, story!.Slide, site.Name);
+            var unused = KeepOpenLocked(story is null ? [] : [.. FindDestinations(story)]);
+            var trial = story is null ? null : FindTrialLocked(story, results!);
             if (trial != runner.Current || unused.Length > 0)
             {
                 SwitchLocked(trial, unused);
             }
-            room.Show(name, trial?.Shown);
         }
     }
 
-    /// <summary>A client that connects during the outage waits up to 20 seconds, and the talk may yet follow any cluster's.</summary>
-    /// <returns>The connections that are no longer needed.</returns>
-    private ConnectionSet[] KeepOwnLocked(bool isWanted)
+    private IEnumerable<Destination> FindDestinations(StoryView story)
     {
-        if (!isWanted)
+        var needsFederated = story.Slides.Any(id => ExperimentSlide.Find(id)?.Service == TestdbRoute.Federated);
+        foreach (var site in testdb.Sites)
         {
-            ConnectionSet[] unused = [.. own.Values];
-            own.Clear();
-            return unused;
+            // A client that connects during the outage waits up to 20 seconds, and the talk may yet follow any cluster's.
+            yield return new(site.Name, TestdbRoute.Own);
+            if (needsFederated && site.Name == story.Cluster)
+            {
+                yield return new(site.Name, TestdbRoute.Federated);
+            }
         }
-        if (own.Count == 0)
-        {
-            own = testdb.Sites.ToDictionary(site => site.Name, site => ConnectionSet.OpenOwn(site, time));
-        }
-        return [];
     }
 
     /// <returns>The connections that are no longer needed.</returns>
-    private ConnectionSet[] KeepFederatedLocked(StoryView? story, SiteConfig? site)
+    private ConnectionSet[] KeepOpenLocked(Destination[] wanted)
     {
-        var wanted = story?.Slides.Any(slide => slide is Slides.OneConnection or Slides.Hedging) == true ? site : null;
-        if (federated?.Cluster == wanted?.Name)
+        foreach (var destination in wanted.Except(open.Keys).ToArray())
         {
-            return [];
+            var site = testdb.Sites.First(known => known.Name == destination.Cluster);
+            var isOwn = destination.Service == TestdbRoute.Own;
+            open[destination] = new(isOwn ? ConnectionSet.OpenOwn(site, time) : ConnectionSet.OpenFederated(site, time));
         }
 
-        var unused = federated;
-        federated = wanted is null ? null : new(wanted.Name, ConnectionSet.OpenFederated(wanted, time));
-        return unused is null ? [] : [unused.Connections];
+        var unused = open.ExceptBy(wanted, pair => pair.Key).ToArray();
+        Array.ForEach(unused, pair => open.Remove(pair.Key));
+        return [.. unused.Select(pair => pair.Value.Connections)];
     }
 
-    private Trial? FindTrialLocked(string talk, string? slideId, string cluster)
+    /// <returns>Null unless the story shows a slide of the experiment that has its connections. An edited record may not.</returns>
+    private Trial? FindTrialLocked(StoryView story, TalkResults results)
     {
-        if (ExperimentSlide.Find(slideId) is not { } slide)
+        if (ExperimentSlide.Find(story.Slide) is not { } slide || story.Cluster is not { } cluster
+            || !open.TryGetValue(new(cluster, slide.Service), out var connections))
         {
             return null;
         }
 
         var shown = new ShownExperiment(slide, cluster);
-        if (runner.Current is { } current && current.Shown == shown && current.Phones.Talk == talk)
-        {
-            return current;
-        }
-        if (results?.Phones.Talk != talk)
-        {
-            results = (new(talk), new(talk));
-        }
-        return CreateClientLocked(shown) is { } client ? new(shown, client, results.Value.Phones, results.Value.TestClients) : null;
-    }
-
-    /// <returns>Null if an edited record shows a slide that its wait does not list.</returns>
-    private Func<Attendee, Task>? CreateClientLocked(ShownExperiment shown)
-    {
-        var database = own[shown.Cluster].Databases[0];
-        return shown.Slide.Id switch
-        {
-            Slides.Defaults => ForAnybody(ExperimentClients.Defaults(database)),
-            Slides.Timeout => ForAnybody(ExperimentClients.Timeout(database)),
-            Slides.OneConnection when federated is not null => federated.SendOverOneConnectionAsync,
-            Slides.Hedging when federated is not null => federated.SendWithHedgingAsync,
-            _ => null,
-        };
-
-        static Func<Attendee, Task> ForAnybody(ExperimentClient client) => _ => client(phone: 0);
+        var isSame = runner.Current is { } current && current.Shown == shown && current.Phones == results.Phones;
+        return isSame ? runner.Current : new(shown, connections.CreateClient(slide), results.Phones, results.TestClients);
     }
 
     private void SwitchLocked(Trial? trial, ConnectionSet[] unused)
@@ -143,4 +116,6 @@ internal sealed class ExperimentFollower(
             await connections.DisposeAsync();
         }
     }
+
+    private sealed record Destination(string Cluster, string Service);
 }

@@ -16,7 +16,7 @@ internal sealed class ExperimentObserver(ExperimentRunner runner, TestdbMonitor 
         }
 
         var database = testdb[trial.Shown.Cluster];
-        var waits = trial.Shown.Slide == ExperimentSlide.Timeout ? outages.FindLatest(trial.Shown.Cluster) : null;
+        var waits = outages.FindLatest(trial.Shown.Cluster);
         return ExperimentWords.Describe(new(trial.Shown, ReadSample(trial, trial.Shown.Slide))
         {
             Defaults = ReadSample(trial, ExperimentSlide.Defaults),

@@ -20,4 +20,6 @@ internal sealed record ExperimentResult(ExperimentOutcome Outcome, double Waited
 {
     /// <summary>The wait for people, such as "5.5 s".</summary>
     public string Wait => LatencyText.Format(WaitedMs);
+
+    public bool HasReply => Outcome == ExperimentOutcome.Replied;
 }

@@ -11,12 +11,29 @@ internal sealed class ExperimentRunner(TimeProvider time)
     private readonly Lock gate = new();
     private readonly Dictionary<(Party Party, string Key, ExperimentSlide Slide), Task<EndedRequest>> underWay = [];
     private volatile Trial? current;
+    private volatile TalkResults? results;
 
-    /// <summary>Null while no slide of the experiment is shown.</summary>
+    /// <summary>Null while no slide of the experiment is shown. Reading never waits, so a fail page can use it.</summary>
     public Trial? Current => current;
+
+    /// <summary>The phones' results in the talk with slides that runs, or else in the last one. Null if there is none.</summary>
+    public ResultStore? Results => results?.Phones;
 
     /// <summary>The results on the shown slide, for the other replicas.</summary>
     public ExperimentShare? Share => current is { } trial ? trial.Phones.CreateShare(trial.Shown.Slide) : null;
+
+    /// <summary>Returns the results of this talk, and forgets those of another.</summary>
+    public TalkResults? KeepResults(string? talk)
+    {
+        lock (gate)
+        {
+            if (talk != Results?.Talk)
+            {
+                results = talk is null ? null : new(new(talk), new(talk));
+            }
+            return results;
+        }
+    }
 
     /// <returns>A task that completes when no request uses an earlier trial's client any more.</returns>
     public Task SwitchTo(Trial? trial)
@@ -91,6 +108,11 @@ internal enum Party
     Phones,
     TestClients,
 }
+
+internal sealed record TalkResults(ResultStore Phones, ResultStore TestClients);
+
+/// <param name="Cluster">Only the phones of this cluster's shop take part.</param>
+internal sealed record ShownExperiment(ExperimentSlide Slide, string Cluster);
 
 /// <summary>A slide of the experiment while it is shown.</summary>
 /// <param name="Client">Sends one request for a participant.</param>

@@ -1,4 +1,3 @@
-using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Strategies;
 using DemoApp.Redis;
 
@@ -17,16 +16,10 @@ internal static class ExperimentWords
         var view = new ExperimentView(
             slide.Id, facts.Shown.Cluster, replied, failed, sample.AreTestClients, Headline: "", Explanation: null, slide.Code, Bars: [],
             Dots: [], Legend: [], Conclusion: null, Note: sample.AreTestClients ? "No phone takes part, so ten test clients do." : null);
-        return slide.Id switch
-        {
-            Slides.Defaults => DescribeDefaults(view, facts),
-            Slides.Timeout => DescribeTimeout(view, facts),
-            Slides.OneConnection => DescribeOneConnection(AddDots(view, sample), facts),
-            _ => DescribeHedging(AddDots(view, sample), facts),
-        };
+        return slide.StageWords(view, facts);
     }
 
-    private static ExperimentView DescribeDefaults(ExperimentView view, ExperimentFacts facts)
+    public static ExperimentView DescribeDefaults(ExperimentView view, ExperimentFacts facts)
     {
         var sample = facts.Sample;
         var hangs = sample.Typical is { Outcome: ExperimentOutcome.Failed, WaitedMs: > 2000 };
@@ -39,7 +32,7 @@ internal static class ExperimentWords
         };
     }
 
-    private static ExperimentView DescribeTimeout(ExperimentView view, ExperimentFacts facts)
+    public static ExperimentView DescribeTimeout(ExperimentView view, ExperimentFacts facts)
     {
         var (sample, before) = (facts.Sample, facts.Defaults);
         var isSooner = sample.Replied == 0 && before.Replied == 0
@@ -60,12 +53,12 @@ internal static class ExperimentWords
         };
     }
 
-    private static ExperimentView DescribeOneConnection(ExperimentView view, ExperimentFacts facts)
+    public static ExperimentView DescribeOneConnection(ExperimentView view, ExperimentFacts facts)
     {
         var sample = facts.Sample;
         var service = facts.IsCauseHidden ? "" : "The Service chooses one of its databases for each connection. ";
         var neighbour = sample is { AreTestClients: false, Replied: > 0, Failed: > 0 } ? " Look at your neighbour's." : "";
-        return view with
+        return AddDots(view, sample) with
         {
             Headline = sample.Count == 0 ? "Over one connection, who gets a reply?" : $"{Capitalize(DescribeCounts(sample))}.",
             Explanation = $"{service}Each {Noun(sample)} keeps its connection.{neighbour}",
@@ -73,7 +66,7 @@ internal static class ExperimentWords
         };
     }
 
-    private static ExperimentView DescribeHedging(ExperimentView view, ExperimentFacts facts) => view with
+    public static ExperimentView DescribeHedging(ExperimentView view, ExperimentFacts facts) => AddDots(view, facts.Sample) with
     {
         Headline = facts.Sample.Count == 0 ? "With hedging, who gets a reply?" : $"With hedging, {DescribeCounts(facts.Sample)}.",
         Explanation = "After 0.2 s without a reply, the request also goes over the next connection.",
@@ -85,6 +78,32 @@ internal static class ExperimentWords
             _ => "The shop's own client hedges too. That is how it survives a Service with one silent database.",
         },
     };
+
+    /// <summary>No sentence for a phone names the cause of the outage, which may be hidden.</summary>
+    public static string DescribeOwn(ExperimentResult result) =>
+        result.HasReply ? "The database replied." : $"No reply. You waited {result.Wait} for an error.";
+
+    public static string DescribeOwnTimeout(ExperimentResult result, OwnResults own)
+    {
+        if (!result.HasReply && own.Find(ExperimentSlide.Defaults) is { } defaults)
+        {
+            return $"No reply. With the defaults, you waited {defaults.Wait}.";
+        }
+        return DescribeOwn(result);
+    }
+
+    public static string DescribeOwnConnection(ExperimentResult result, OwnResults _) =>
+        $"Your connection gets {(result.HasReply ? "a" : "no")} reply. Does your neighbour's?";
+
+    public static string DescribeOwnHedging(ExperimentResult result, OwnResults own)
+    {
+        if (!result.HasReply)
+        {
+            return "No reply, over any of the connections that were tried.";
+        }
+        var hadFailed = own.Find(ExperimentSlide.OneConnection) is { HasReply: false };
+        return DescribeOwn(result) + (hadFailed ? " Over your one connection alone, you got no reply." : "");
+    }
 
     private static string DescribeWait(string client, Sample sample)
     {

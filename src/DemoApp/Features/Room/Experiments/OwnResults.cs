@@ -10,48 +10,10 @@ internal sealed record OwnResults(ImmutableDictionary<ExperimentSlide, Experimen
 
     public OwnResults With(ExperimentSlide slide, ExperimentResult result) => new(BySlide.SetItem(slide, result));
 
-    /// <summary>Words what the attendee's phone shows. No sentence names the cause of the outage, which may be hidden.</summary>
-    /// <returns>Null if the attendee has sent no request on that slide.</returns>
-    public ExperimentReply? Describe(ExperimentSlide slide)
-    {
-        if (Find(slide) is not { } result)
-        {
-            return null;
-        }
-
-        var sentence = result.Outcome == ExperimentOutcome.Replied ? DescribeReply(slide) : DescribeFailure(slide, result);
-        return new(slide.Id, result.Outcome, result.WaitedMs, result.Wait, slide.Title, sentence);
-    }
-
-    private string DescribeReply(ExperimentSlide slide)
-    {
-        if (slide == ExperimentSlide.OneConnection)
-        {
-            return "Your connection gets a reply. Does your neighbour's?";
-        }
-        if (slide == ExperimentSlide.Hedging && Find(ExperimentSlide.OneConnection)?.Outcome == ExperimentOutcome.Failed)
-        {
-            return "The database replied. Over your one connection alone, you got no reply.";
-        }
-        return "The database replied.";
-    }
-
-    private string DescribeFailure(ExperimentSlide slide, ExperimentResult result)
-    {
-        if (slide == ExperimentSlide.OneConnection)
-        {
-            return "Your connection gets no reply. Does your neighbour's?";
-        }
-        if (slide == ExperimentSlide.Hedging)
-        {
-            return "No reply, over any of the connections that were tried.";
-        }
-        if (slide == ExperimentSlide.Timeout && Find(ExperimentSlide.Defaults) is { } defaults)
-        {
-            return $"No reply. With the defaults, you waited {defaults.Wait}.";
-        }
-        return $"No reply. You waited {result.Wait} for an error.";
-    }
+    /// <returns>What the attendee's phone shows. Null if they have sent no request on that slide.</returns>
+    public ExperimentReply? Describe(ExperimentSlide slide) => Find(slide) is { } result
+        ? new(slide.Id, result.Outcome, result.WaitedMs, result.Wait, slide.Title, slide.PhoneWords(result, this))
+        : null;
 }
 
 /// <summary>The result of an attendee's request, and what their phone says about it.</summary>

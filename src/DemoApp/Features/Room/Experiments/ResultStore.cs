@@ -6,12 +6,9 @@ internal sealed class ResultStore(string talk)
     /// <summary>This many fit into a replica's ConfigMap beside the rest of its record.</summary>
     private const int MaxShared = 3000;
 
-    /// <summary>A client can invent cookies, so a slide counts no more participants than this.</summary>
-    private const int MaxCounted = 20_000;
-
     private readonly Lock gate = new();
-    private readonly Dictionary<ExperimentSlide, SortedDictionary<string, Entry>> bySlide =
-        ExperimentSlide.InOrder.ToDictionary(slide => slide, _ => new SortedDictionary<string, Entry>(StringComparer.Ordinal));
+    private readonly Dictionary<ExperimentSlide, LastValues<ExperimentResult>> bySlide = ExperimentSlide.InOrder.ToDictionary(
+        slide => slide, _ => new LastValues<ExperimentResult>((result, other) => result.WaitedMs.CompareTo(other.WaitedMs)));
 
     public string Talk => talk;
 
@@ -21,12 +18,7 @@ internal sealed class ResultStore(string talk)
     {
         lock (gate)
         {
-            var entries = bySlide[slide];
-            var isNews = entries.TryGetValue(key, out var known) ? endedAt >= known.EndedAt : entries.Count < MaxCounted;
-            if (isNews)
-            {
-                entries[key] = new(result, endedAt);
-            }
+            bySlide[slide].TrySet(key, result, endedAt);
         }
     }
 
@@ -35,7 +27,7 @@ internal sealed class ResultStore(string talk)
     {
         lock (gate)
         {
-            return [.. bySlide[slide].Values.Select(entry => entry.Result)];
+            return [.. bySlide[slide].ByAttendee.Values.Select(result => result.Value)];
         }
     }
 
@@ -43,8 +35,8 @@ internal sealed class ResultStore(string talk)
     {
         lock (gate)
         {
-            var latest = bySlide[slide].OrderByDescending(pair => pair.Value.EndedAt).Take(MaxShared)
-                .ToLookup(pair => pair.Value.Result.Outcome);
+            var latest = bySlide[slide].ByAttendee.OrderByDescending(pair => pair.Value.At).Take(MaxShared)
+                .ToLookup(pair => pair.Value.Value.Outcome);
             return new(talk, slide.Id, Pack(latest[ExperimentOutcome.Replied]), Pack(latest[ExperimentOutcome.Failed]));
         }
     }
@@ -59,8 +51,8 @@ internal sealed class ResultStore(string talk)
         }
     }
 
-    private static Dictionary<string, long[]> Pack(IEnumerable<KeyValuePair<string, Entry>> entries) => entries.ToDictionary(
-        pair => pair.Key, long[] (pair) => [pair.Value.EndedAt, (long)Math.Round(pair.Value.Result.WaitedMs * 1000)]);
+    private static Dictionary<string, long[]> Pack(IEnumerable<KeyValuePair<string, Timed<ExperimentResult>>> results) =>
+        results.ToDictionary(pair => pair.Key, long[] (pair) => [pair.Value.At, (long)Math.Round(pair.Value.Value.WaitedMs * 1000)]);
 
     private void Merge(ExperimentSlide slide, ExperimentOutcome outcome, IReadOnlyDictionary<string, long[]> packed)
     {
@@ -72,6 +64,4 @@ internal sealed class ResultStore(string talk)
             }
         }
     }
-
-    private readonly record struct Entry(ExperimentResult Result, long EndedAt);
 }

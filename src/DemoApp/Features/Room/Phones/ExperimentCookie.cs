@@ -13,12 +13,12 @@ internal static class ExperimentCookie
     private const string Name = "experiment";
     private static readonly TimeSpan Life = TimeSpan.FromDays(1);
 
-    /// <summary>Returns the attendee's results in the running talk, or else in the last one.</summary>
-    public static OwnResults Read(HttpRequest request, RoomExperiment room)
+    /// <summary>Returns the attendee's results in that talk.</summary>
+    public static OwnResults Read(HttpRequest request, string? talk)
     {
         var fields = CookieText.Find(request, Name).ToString().Split('~');
         var own = OwnResults.None;
-        if (fields[0] != room.Talk)
+        if (fields[0] != talk)
         {
             return own;
         }

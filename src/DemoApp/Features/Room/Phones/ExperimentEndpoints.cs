@@ -23,8 +23,7 @@ internal static class ExperimentEndpoints
             .Accepts<ExperimentForm>("application/x-www-form-urlencoded", "multipart/form-data");
     }
 
-    private static async Task<Ok<ExperimentReply>> SendAsync(
-        HttpContext http, ExperimentRunner runner, RoomExperiment room, AttendeeWrites writes)
+    private static async Task<Ok<ExperimentReply>> SendAsync(HttpContext http, ExperimentRunner runner, AttendeeWrites writes)
     {
         var request = Begin(http, runner, writes)
             ?? throw new BadHttpRequestException("The talk shows no slide of the experiment, so no request was sent.", 409);
@@ -33,16 +32,15 @@ internal static class ExperimentEndpoints
             http.Response.Headers.RetryAfter = "1";
             throw new BadHttpRequestException("Your last request is still waiting. You can send the next when it has ended.", 429);
         }
-        return TypedResults.Ok(await FinishAsync(http, request, room));
+        return TypedResults.Ok(await FinishAsync(http, request));
     }
 
     /// <summary>A page without JavaScript may be older than the slide, and a second tap replaces the first. Neither is an error.</summary>
-    private static async Task SendForFormAsync(
-        HttpContext http, ExperimentRunner runner, RoomExperiment room, AttendeeWrites writes, TestdbSites sites)
+    private static async Task SendForFormAsync(HttpContext http, ExperimentRunner runner, AttendeeWrites writes, TestdbSites sites)
     {
         if (Begin(http, runner, writes) is { } request)
         {
-            await FinishAsync(http, request, room);
+            await FinishAsync(http, request);
         }
         RoomCardForm.RedirectToShop(http, sites);
     }
@@ -60,10 +58,10 @@ internal static class ExperimentEndpoints
         return runner.Send(Party.Phones, writes.Admit(http, id));
     }
 
-    private static async Task<ExperimentReply> FinishAsync(HttpContext http, PendingRequest request, RoomExperiment room)
+    private static async Task<ExperimentReply> FinishAsync(HttpContext http, PendingRequest request)
     {
         var (talk, slide, result) = await request.Ended.WaitAsync(http.RequestAborted);
-        var own = ExperimentCookie.Read(http.Request, room).With(slide, result);
+        var own = ExperimentCookie.Read(http.Request, talk).With(slide, result);
         ExperimentCookie.Give(http, talk, own);
         return own.Describe(slide)!;
     }

@@ -7,16 +7,17 @@ using DemoApp.Platform.Html;
 namespace DemoApp.Features.Room.Phones;
 
 /// <summary>Decides what the card above the attendees' pages shows. It only reads memory, so a fail page can use it.</summary>
-internal sealed class RoomCards(RoomPredictions predictions, RoomExperiment experiment, TakeawaysOffer takeaways, AttendeeAnswers answers)
+internal sealed class RoomCards(RoomPredictions predictions, ExperimentRunner experiment, AttendeeAnswers answers)
 {
     /// <summary>Changes whenever the pages have to show something else. Null while the room is shown nothing.</summary>
-    public string? Version => FindSubject()?.Version;
+    public string? FindVersion(bool hasTakeaways) => FindSubject(hasTakeaways)?.Version;
 
     /// <param name="site">The shop whose page gets the card.</param>
-    public RoomCardModel Create(HttpContext http, string? site)
+    /// <param name="hasTakeaways">Whether the stage shows the takeaways. The card then offers the page to take home.</param>
+    public RoomCardModel Create(HttpContext http, string? site, bool hasTakeaways)
     {
         answers.Restore(http);
-        var subject = FindSubject();
+        var subject = FindSubject(hasTakeaways);
         var card = new RoomCardModel { Site = site, Version = subject?.Version };
         // The console and the stage show all this themselves, and their framed shop is no phone.
         if (http.Request.IsFramed())
@@ -26,16 +27,16 @@ internal sealed class RoomCards(RoomPredictions predictions, RoomExperiment expe
         return card with { Content = subject?.Describe(http, site), WasAnswerLate = LateAnswerCookie.IsSet(http.Request) };
     }
 
-    private Subject? FindSubject()
+    private Subject? FindSubject(bool hasTakeaways)
     {
-        if (experiment.Shown is { } shown)
+        if (experiment.Current is { Shown: var shown })
         {
             return new(shown.Slide.Id, (http, site) => site == shown.Cluster ? DescribeStopwatch(http, shown.Slide) : null);
         }
 
         var question = predictions.Shown;
         // A team can reach its ending while its last result is still shown.
-        if (takeaways.IsOn && question?.State != PredictionState.Open)
+        if (hasTakeaways && question?.State != PredictionState.Open)
         {
             return new("takeaways", (_, _) => new TakeawaysCard());
         }
@@ -44,7 +45,7 @@ internal sealed class RoomCards(RoomPredictions predictions, RoomExperiment expe
 
     private StopwatchCard DescribeStopwatch(HttpContext http, ExperimentSlide slide)
     {
-        if (ExperimentCookie.Read(http.Request, experiment).Describe(slide) is not { } last)
+        if (ExperimentCookie.Read(http.Request, experiment.Results?.Talk).Describe(slide) is not { } last)
         {
             return new(slide.Id, slide.Title, Last: null);
         }

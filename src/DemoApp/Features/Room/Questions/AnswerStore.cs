@@ -11,12 +11,10 @@ internal enum AnswerOutcome { Counted, Closed, Full }
 /// <param name="openedAt">The <see cref="Prediction.OpenedAt"/> of that question.</param>
 internal sealed class AnswerStore(Question question, DateTimeOffset openedAt)
 {
-    /// <summary>This many fit into a replica's ConfigMap beside the rest of its record.</summary>
-    public const int MaxAttendees = 20_000;
-
     private readonly Lock gate = new();
-    private readonly Dictionary<string, Choice> choices = [];
-    private readonly Dictionary<string, int> counts = question.Answers.ToDictionary(answer => answer.Id, _ => 0);
+
+    /// <summary>The answers' ids, timed from the opening of the question.</summary>
+    private readonly LastValues<string> choices = new(string.CompareOrdinal);
     private AnswerShare? cachedShare;
     private bool isClosed;
 
@@ -27,10 +25,8 @@ internal sealed class AnswerStore(Question question, DateTimeOffset openedAt)
     {
         get
         {
-            lock (gate)
-            {
-                return [.. counts];
-            }
+            var chosen = Share.Answers;
+            return question.Answers.ToImmutableDictionary(answer => answer.Id, answer => chosen.GetValueOrDefault(answer.Id)?.Count ?? 0);
         }
     }
 
@@ -41,8 +37,8 @@ internal sealed class AnswerStore(Question question, DateTimeOffset openedAt)
         {
             lock (gate)
             {
-                return cachedShare ??= new(openedAt, choices.GroupBy(choice => choice.Value.Answer).ToDictionary(
-                    alike => alike.Key, alike => alike.ToDictionary(choice => choice.Key, choice => choice.Value.Milliseconds)));
+                return cachedShare ??= new(openedAt, choices.ByAttendee.GroupBy(choice => choice.Value.Value).ToDictionary(
+                    alike => alike.Key, alike => alike.ToDictionary(choice => choice.Key, choice => choice.Value.At)));
             }
         }
     }
@@ -67,8 +63,8 @@ internal sealed class AnswerStore(Question question, DateTimeOffset openedAt)
             }
 
             // It must replace the attendee's earlier answer, even if that has come from a replica whose clock is ahead.
-            var milliseconds = Math.Max((long)(at - openedAt).TotalMilliseconds, choices.GetValueOrDefault(attendee).Milliseconds + 1);
-            return TrySetLocked(attendee, new(answer.Id, milliseconds)) ? AnswerOutcome.Counted : AnswerOutcome.Full;
+            var milliseconds = Math.Max((long)(at - openedAt).TotalMilliseconds, choices.ByAttendee.GetValueOrDefault(attendee).At + 1);
+            return TrySetLocked(attendee, answer, milliseconds) ? AnswerOutcome.Counted : AnswerOutcome.Full;
         }
     }
 
@@ -77,7 +73,7 @@ internal sealed class AnswerStore(Question question, DateTimeOffset openedAt)
     {
         lock (gate)
         {
-            return question.FindAnswer(choices.GetValueOrDefault(attendee).Answer);
+            return question.FindAnswer(choices.ByAttendee.GetValueOrDefault(attendee).Value);
         }
     }
 
@@ -86,9 +82,9 @@ internal sealed class AnswerStore(Question question, DateTimeOffset openedAt)
     {
         lock (gate)
         {
-            if (!isClosed && !choices.ContainsKey(attendee))
+            if (!isClosed && !choices.ByAttendee.ContainsKey(attendee))
             {
-                TrySetLocked(attendee, new(answer.Id, Milliseconds: 0));
+                TrySetLocked(attendee, answer, milliseconds: 0);
             }
         }
     }
@@ -100,41 +96,23 @@ internal sealed class AnswerStore(Question question, DateTimeOffset openedAt)
             from answer in question.Answers
             where share.OpenedAt == openedAt
             from attendee in share.Answers.GetValueOrDefault(answer.Id) ?? []
-            select (attendee.Key, Choice: new Choice(answer.Id, attendee.Value));
+            select (attendee.Key, answer, attendee.Value);
         lock (gate)
         {
-            foreach (var (attendee, choice) in offered)
+            foreach (var (attendee, answer, milliseconds) in offered)
             {
-                if (!choices.TryGetValue(attendee, out var known) || choice.IsLaterThan(known))
-                {
-                    TrySetLocked(attendee, choice);
-                }
+                TrySetLocked(attendee, answer, milliseconds);
             }
         }
     }
 
-    private bool TrySetLocked(string attendee, Choice choice)
+    private bool TrySetLocked(string attendee, Answer answer, long milliseconds)
     {
-        if (choices.TryGetValue(attendee, out var earlier))
+        var isNews = choices.TrySet(attendee, answer.Id, milliseconds);
+        if (isNews)
         {
-            counts[earlier.Answer]--;
+            cachedShare = null;
         }
-        else if (choices.Count >= MaxAttendees)
-        {
-            return false;
-        }
-
-        choices[attendee] = choice;
-        counts[choice.Answer]++;
-        cachedShare = null;
-        return true;
-    }
-
-    /// <param name="Milliseconds">The time from the opening of the question.</param>
-    private readonly record struct Choice(string Answer, long Milliseconds)
-    {
-        /// <summary>The answer's id breaks a tie, so that all replicas keep the same one.</summary>
-        public bool IsLaterThan(Choice other) =>
-            Milliseconds == other.Milliseconds ? string.CompareOrdinal(Answer, other.Answer) > 0 : Milliseconds > other.Milliseconds;
+        return isNews;
     }
 }

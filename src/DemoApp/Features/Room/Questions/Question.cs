@@ -1,3 +1,5 @@
+using DemoApp.Features.Operations.Model;
+
 namespace DemoApp.Features.Room.Questions;
 
 /// <summary>What attendees are asked before the outage shows it. No answer is marked as right, because the outage decides.</summary>
@@ -19,6 +21,9 @@ internal sealed record Question(string Id, string Text, ImmutableArray<Answer> A
     public static Question? Find(string id) => InOrder.FirstOrDefault(question => question.Id == id);
 
     public Answer? FindAnswer(string? id) => Answers.FirstOrDefault(answer => answer.Id == id);
+
+    /// <returns>Null if this question has not been asked.</returns>
+    public Prediction? FindIn(ImmutableArray<Prediction> asked) => asked.FirstOrDefault(prediction => prediction.Id == Id);
 }
 
 /// <param name="Id">What to send.</param>

@@ -37,6 +37,8 @@ internal sealed record OutageStatus(OutagePhase Phase, Act Act, string? Cluster,
     /// <summary>Whether the API offers the lessons and Start over. It also does at an ending that the screens skip.</summary>
     internal bool IsOver => Screen != Screen.Live || Ending is not null;
 
+    internal bool HasTakeaways => this is { Screen: Screen.Closing or Screen.Ending, Ending.Takeaways: [_, ..] };
+
     public static OutageStatus From(OutageState outage) => new(outage.Phase, outage.Act, outage.Cluster, Ended: outage.Ending is not null);
 
     public static OutageStatus Find(ObservedState world)

@@ -1,6 +1,7 @@
 using DemoApp.Features.Audience;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Room;
 using DemoApp.Features.Room.Questions;
 
 namespace DemoApp.Features.Talk.Stories;
@@ -58,7 +59,7 @@ internal sealed class StoryQuestions(RoomPredictions room, OperationLog log, Aud
             // Version 0.14.0 left a question open in the record of a talk that was stopped.
             var asked = IsAsking(latest) && !hasNewOutage ? Stop(latest!) : [];
             var running = latest is { IsRunning: true } ? latest.Story : null;
-            room.ShowTalk(asked, StorySlides.FindQuestion(running?.Slide), isRunning: running is not null);
+            room.ShowTalk(asked, Slide.FindQuestion(running?.Slide), isRunning: running is not null);
         }
     }
 }

@@ -10,6 +10,7 @@ using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports;
 using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Storage;
+using DemoApp.Features.Room;
 using DemoApp.Features.Room.Experiments;
 using DemoApp.Features.Room.Questions;
 using DemoApp.Features.Sites;
@@ -72,7 +73,7 @@ internal sealed class TestReplica : IAsyncDisposable
         if (reports is not null)
         {
             settings["Report:Directory"] = reports;
-            services.AddSingleton<ClusterViews>().AddSingleton<EndedRuns>().AddSingleton<ExperimentRunner>();
+            services.AddSingleton<ClusterViews>().AddSingleton<EndedRuns>().AddSingleton<ExperimentRunner>().AddSingleton<RoomExchange>();
             services.AddSingleton<ObservationStream>().AddHostedService(provider => provider.GetRequiredService<ObservationStream>());
             services.AddTimeline(settings, reports).AddStrategies();
         }

@@ -29,10 +29,6 @@ public sealed class ExperimentCookieTests
     [InlineData("experiment=first~r1e9~f<b>~f999999999999999999999999999999999")]
     public void Cookie_ThatWasEdited_HasNoResult(string cookie) => Assert.Empty(Read(cookie, talk: "first").BySlide);
 
-    private static OwnResults Read(string cookie, string talk)
-    {
-        var room = new RoomExperiment();
-        room.Show(talk, experiment: null);
-        return ExperimentCookie.Read(new DefaultHttpContext { Request = { Headers = { Cookie = cookie } } }.Request, room);
-    }
+    private static OwnResults Read(string cookie, string talk) =>
+        ExperimentCookie.Read(new DefaultHttpContext { Request = { Headers = { Cookie = cookie } } }.Request, talk);
 }

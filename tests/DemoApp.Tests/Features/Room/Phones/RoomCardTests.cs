@@ -1,6 +1,7 @@
 using System.Net;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Room;
+using DemoApp.Features.Room.Experiments;
 using DemoApp.Features.Room.Phones;
 using DemoApp.Features.Room.Questions;
 using DemoApp.Tests.Features.Shop;
@@ -23,9 +24,7 @@ public sealed class RoomCardTests : IAsyncLifetime
 
     private RoomPredictions Predictions => host.Services.GetRequiredService<RoomPredictions>();
 
-    private RoomExperiment Experiment => host.Services.GetRequiredService<RoomExperiment>();
-
-    private TakeawaysOffer Takeaways => host.Services.GetRequiredService<TakeawaysOffer>();
+    private ExperimentRunner Experiment => host.Services.GetRequiredService<ExperimentRunner>();
 
     public async ValueTask InitializeAsync()
     {
@@ -54,12 +53,12 @@ public sealed class RoomCardTests : IAsyncLifetime
         Predictions.ShowTalk([decided], Question.Pods);
         await ReadAsync("its result");
         Predictions.ShowTalk([decided]);
-        Experiment.Show("talk", new(ExperimentSlide.Timeout, "site-a"));
+        await ShowAsync(ExperimentSlide.Timeout);
         await ReadAsync("before the first request");
         host.Cookies.Add(host.Client.BaseAddress!, new Cookie("experiment", "talk~f5503.2~f1101.0~~"));
         await ReadAsync("after it");
-        Experiment.Show("talk", null);
-        Takeaways.IsOn = true;
+        await Experiment.SwitchTo(null);
+        host.HasTakeaways = true;
         await ReadAsync("the closing screen");
 
         Approved.Check("Screens/room-card.txt", string.Concat(texts));
@@ -103,7 +102,7 @@ public sealed class RoomCardTests : IAsyncLifetime
     [InlineData("/room-card?framed=&site=site-a", false)]
     public async Task Stopwatch_IsOnlyOnPhonesOfTheTalksShop_ButEveryPageHasTheVersion(string path, bool hasStopwatch)
     {
-        Experiment.Show("talk", new(ExperimentSlide.Hedging, "site-a"));
+        await ShowAsync(ExperimentSlide.Hedging);
 
         var card = (await host.GetAsync(path)).Body;
 
@@ -115,12 +114,17 @@ public sealed class RoomCardTests : IAsyncLifetime
     public void Takeaways_ReplaceATeamsLastResult_ButNoOpenQuestion()
     {
         var cards = host.Services.GetRequiredService<RoomCards>();
-        Takeaways.IsOn = true;
 
         Predictions.ShowTeam([Closed]);
-        Assert.Equal("takeaways", cards.Version);
+        Assert.Equal("takeaways", cards.FindVersion(hasTakeaways: true));
         Predictions.ShowTeam([Open]);
-        Assert.Equal(RoomPredictions.VersionOf(Open), cards.Version);
+        Assert.Equal(RoomPredictions.VersionOf(Open), cards.FindVersion(hasTakeaways: true));
+    }
+
+    private Task ShowAsync(ExperimentSlide slide)
+    {
+        var results = Experiment.KeepResults("talk")!;
+        return Experiment.SwitchTo(new(new(slide, "site-a"), _ => Task.CompletedTask, results.Phones, results.TestClients));
     }
 
     private async Task<HttpStatusCode> AnswerAsync(string answer)

@@ -64,7 +64,7 @@ public sealed class AnswerStoreTests
     public void FullStore_FitsHalfAConfigMap_AndRefusesOnlyNewAttendees()
     {
         var store = Open();
-        for (var number = 0; number < AnswerStore.MaxAttendees; number++)
+        for (var number = 0; number < 20_000; number++)
         {
             Assert.Equal(AnswerOutcome.Counted, store.Add($"{number:X12}", Works, Opened.AddHours(8)));
         }
