@@ -13,6 +13,9 @@ internal sealed record Invitation(string Address, ImmutableArray<string> StartWi
     /// <summary>The words that lead up to <see cref="StartWith"/>; null if "Restart with" says enough.</summary>
     public string? Advice { get; init; }
 
+    /// <summary>The presenter's own address for the materials, or null.</summary>
+    public string? Link { get; init; }
+
     /// <param name="address">The shop's URL as attendees would get it.</param>
     /// <param name="isKnown">Whether phones resolve the address to this machine.</param>
     /// <param name="machine">This machine's addresses.</param>

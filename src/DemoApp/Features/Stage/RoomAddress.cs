@@ -25,18 +25,3 @@ internal static class RoomAddress
     /// <summary>Whether an address that nobody has configured means this machine to phones too.</summary>
     public static bool IsKnown(string address) => Reachability.IsOpen(address) && !Reachability.IsIn(HostNetwork.Hosts(), address);
 }
-
-/// <summary>Section <c>Stage</c>.</summary>
-internal sealed record StageOptions
-{
-    /// <summary>Where the QR code leads; null if not set. A missing scheme is added, because a phone's camera needs one.</summary>
-    public string? Address
-    {
-        get;
-        init => field = value?.Trim() switch
-        {
-            null or "" => null,
-            var address => address.Contains("://", StringComparison.Ordinal) ? address : $"http://{address}",
-        };
-    }
-}

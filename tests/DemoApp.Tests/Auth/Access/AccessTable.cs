@@ -83,6 +83,7 @@ internal static partial class AccessTable
         new("GET", "/redis-outage-takeaways.html", Caller.Anonymous),
         new("GET", "/stage/", Caller.Anonymous),
         new("GET", "/stage/qr.svg", Caller.Anonymous),
+        new("GET", "/stage/link.svg", Caller.Anonymous),
         new("GET", "/stage/invitation", Caller.Anonymous),
         new("GET", "/admin/", Caller.Anonymous),
         new("GET", "/admin/sign-in", Caller.Anonymous),
