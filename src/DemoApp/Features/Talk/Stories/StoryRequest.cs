@@ -22,7 +22,7 @@ internal sealed record StoryRequest(
     public bool? Repeat { get; } = Repeat == true && Rehearsal == true
         ? throw OperationRefusedException.Malformed("A rehearsal runs only once. Leave out repeat or rehearsal.") : Repeat;
 
-    public bool? Slides { get; init; } = Slides == true && Pause != Press
+    public bool? Slides { get; } = Slides == true && Pause != Press
         ? throw OperationRefusedException.Malformed($"Only a presenter moves through slides. Add \"pause\":\"{Press}\".") : Slides;
 
     /// <summary>Null if each act waits for the presenter.</summary>
@@ -37,7 +37,4 @@ internal sealed record StoryRequest(
 
     /// <summary>The fields that the story passes on to its break. <see cref="StorySettings"/> adds the cluster.</summary>
     public BreakRequest Break { get; } = new([], Confirm, TimeLimit, Then);
-
-    /// <summary>Version 0.14.0 refuses a stored request with an unknown field, so only the story's state keeps this one.</summary>
-    public override OperationRequest Redact() => this with { Slides = null };
 }
