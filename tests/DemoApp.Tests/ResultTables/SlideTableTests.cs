@@ -31,6 +31,17 @@ public sealed class SlideTableTests
         Assert.Equal(("timeout", null), (story.Slide, StorySlides.Follow(story, Observe($"{Silent}, ok")).Slide));
     }
 
+    [Theory]
+    [InlineData("silent route=testdb-federated", "hedging")]
+    [InlineData("silent federated route=group", null)]
+    public void Slide_AboutTheFederatedService_OutlastsItsEndpoints_ButNotItsRoute(string next, string? shown)
+    {
+        const string FailedOver = $"{Silent}, silent federated route=testdb-federated";
+        var story = StorySlides.Show(Play($"Repair; ; {FailedOver}"), "hedging");
+
+        Assert.Equal(shown, StorySlides.Follow(story, Observe($"{FailedOver}, {next}")).Slide);
+    }
+
     [Fact]
     public void Slide_OfAnotherWait_IsNotShown() => Assert.Null(StorySlides.Show(Play("Break; ; ok"), "hedging").Slide);
 

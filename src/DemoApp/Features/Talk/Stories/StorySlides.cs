@@ -2,6 +2,7 @@ using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Room;
 using DemoApp.Features.Room.Questions;
+using DemoApp.Redis;
 
 namespace DemoApp.Features.Talk.Stories;
 
@@ -16,7 +17,8 @@ internal static class StorySlides
             story = story with { SeenSlides = [] };
         }
 
-        var fitting = FindSlidesOfWait(story).Where(slide => slide.Fits(facts, story.Predictions ?? [], story.SeenSlides))
+        var fitting = FindSlidesOfWait(story)
+            .Where(slide => slide.Fits(facts, story.Predictions ?? [], story.SeenSlides) || Stays(slide, story, facts))
             .Select(slide => slide.Id).ToImmutableArray();
         if (fitting.SequenceEqual(story.Slides))
         {
@@ -34,6 +36,10 @@ internal static class StorySlides
         }
         return story.Slides.Contains(slide) ? story with { Slide = slide, SeenSlides = [.. story.SeenSlides.Union([slide])] } : story;
     }
+
+    /// <summary>The federated Service's endpoints come and go with the other clusters, and those must not move the talk.</summary>
+    private static bool Stays(Slide slide, StoryView story, PredictionFacts facts) => story.Slides.Contains(slide.Id)
+        && slide is ExperimentSlide { Service: TestdbRoute.Federated } && facts.Cluster.Facts.Route == TestdbRoute.Federated;
 
     private static IEnumerable<Slide> FindSlidesOfWait(StoryView story)
     {

@@ -20,6 +20,7 @@ public sealed class StoryPositionTests
         ("fail back", talk => talk.IsFailedOver = false),
         ("repair", RepairByHand),
         ("restart", RestartSlowly),
+        ("the other stumbles", Stumble),
     ];
 
     [Fact]
@@ -111,6 +112,37 @@ public sealed class StoryPositionTests
         }
 
         Assert.All([Act.Watch, Act.Federate, Act.Repair], lesson => Assert.Equal(3, seen.Count(act => act == lesson)));
+    }
+
+    [Theory]
+    [InlineData(3, typeof(FederateRequest))]
+    [InlineData(60, typeof(RepairRequest))]
+    public void PressForTheFailover_WhileTheOtherClusterIsDown_WaitsOnlyForAStumble(int downSeconds, Type started)
+    {
+        var talk = InActOne();
+        talk.Enter(OperatorStep.Patched);
+        talk.Tick(20);
+        talk.OtherDownSince = talk.Now;
+        talk.Tick(downSeconds);
+        Assert.Equal(Act.Federate, talk.Story.Next);
+
+        talk.Send(StoryCommand.Next);
+        talk.Tick(2);
+        talk.OtherDownSince = null;
+        talk.Tick(2);
+
+        Assert.IsType(started, Assert.Single(talk.Started));
+    }
+
+    /// <summary>A talk that waits for its presenter stays where it is.</summary>
+    private static void Stumble(SimulatedTalk talk)
+    {
+        talk.Tick(15);
+        var before = (talk.Story.Position, talk.Story.Next, talk.Started.Count);
+        talk.OtherDownSince = talk.Now;
+        talk.Tick(3);
+        Assert.Equal(before, (talk.Story.Position, talk.Story.Next, talk.Started.Count));
+        talk.OtherDownSince = null;
     }
 
     private static SimulatedTalk InActOne(string cluster = "a")
