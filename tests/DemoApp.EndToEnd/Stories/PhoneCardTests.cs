@@ -79,11 +79,9 @@ public sealed class PhoneCardTests
         await Expect(phone.Locator("#slide-defaults[data-outcome=failed]")).ToContainTextAsync("No reply.");
         await Button(plain, "Send a request").ClickAsync();
         await Expect(plain.Locator("#slide-defaults[data-outcome=failed]")).ToContainTextAsync("No reply.");
-        foreach (var bystander in (IPage[])[otherShop, frame])
-        {
-            await Expect(bystander.Locator($"{Card}[data-version=defaults]")).ToHaveAttributeAsync("hidden", "hidden");
-            await bystander.CloseAsync();
-        }
+        await Expect(otherShop.Locator("#slide-defaults[data-outcome=failed]")).ToContainTextAsync("No reply.");
+        await Expect(frame.Locator($"{Card}[data-version=defaults]")).ToHaveAttributeAsync("hidden", "hidden");
+        await Task.WhenAll(otherShop.CloseAsync(), frame.CloseAsync());
 
         await ShowAsync(program, talk, "timeout");
         await Expect(phone.Locator("#slide-timeout[data-outcome=failed]")).ToContainTextAsync("With the defaults, you waited");

@@ -111,7 +111,7 @@ internal enum Party
 
 internal sealed record TalkResults(ResultStore Phones, ResultStore TestClients);
 
-/// <param name="Cluster">Only the phones of this cluster's shop take part.</param>
+/// <param name="Cluster">The requests go to this cluster's Service, whichever shop a phone has open.</param>
 internal sealed record ShownExperiment(ExperimentSlide Slide, string Cluster);
 
 /// <summary>A slide of the experiment while it is shown.</summary>

@@ -16,7 +16,7 @@ internal sealed class TestClients(ExperimentRunner runner, AudienceView audience
     /// <summary>Runs until another slide is shown, or a phone has a result on this one.</summary>
     public async Task RunAsync(Trial trial, CancellationToken ct)
     {
-        if (audience.Room.Sites.Any(site => site.Site == trial.Shown.Cluster))
+        if (audience.Room.Attendees > 0)
         {
             await Task.Delay(TimeForPhones, time, ct);
         }

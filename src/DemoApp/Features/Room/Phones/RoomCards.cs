@@ -24,23 +24,23 @@ internal sealed class RoomCards(RoomPredictions predictions, ExperimentRunner ex
         {
             return card;
         }
-        return card with { Content = subject?.Describe(http, site), WasAnswerLate = LateAnswerCookie.IsSet(http.Request) };
+        return card with { Content = subject?.Describe(http), WasAnswerLate = LateAnswerCookie.IsSet(http.Request) };
     }
 
     private Subject? FindSubject(bool hasTakeaways)
     {
         if (experiment.Current is { Shown: var shown })
         {
-            return new(shown.Slide.Id, (http, site) => site == shown.Cluster ? DescribeStopwatch(http, shown.Slide) : null);
+            return new(shown.Slide.Id, http => DescribeStopwatch(http, shown.Slide));
         }
 
         var question = predictions.Shown;
         // A team can reach its ending while its last result is still shown.
         if (hasTakeaways && question?.State != PredictionState.Open)
         {
-            return new("takeaways", (_, _) => new TakeawaysCard());
+            return new("takeaways", _ => new TakeawaysCard());
         }
-        return question is null ? null : new(RoomPredictions.VersionOf(question), (http, _) => answers.Describe(http, question));
+        return question is null ? null : new(RoomPredictions.VersionOf(question), http => answers.Describe(http, question));
     }
 
     private StopwatchCard DescribeStopwatch(HttpContext http, ExperimentSlide slide)
@@ -55,5 +55,5 @@ internal sealed class RoomCards(RoomPredictions predictions, ExperimentRunner ex
     }
 
     /// <summary>What the room sees. It is read once for a card, so that the card's version belongs to its content.</summary>
-    private sealed record Subject(string Version, Func<HttpContext, string?, CardContent?> Describe);
+    private sealed record Subject(string Version, Func<HttpContext, CardContent> Describe);
 }

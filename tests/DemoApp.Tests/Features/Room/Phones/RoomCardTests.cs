@@ -98,9 +98,9 @@ public sealed class RoomCardTests : IAsyncLifetime
 
     [Theory]
     [InlineData("/room-card?site=site-a", true)]
-    [InlineData("/room-card?site=site-b", false)]
+    [InlineData("/room-card?site=site-b", true)]
     [InlineData("/room-card?framed=&site=site-a", false)]
-    public async Task Stopwatch_IsOnlyOnPhonesOfTheTalksShop_ButEveryPageHasTheVersion(string path, bool hasStopwatch)
+    public async Task Stopwatch_IsOnThePhonesOfEveryShop_AndEveryPageHasTheVersion(string path, bool hasStopwatch)
     {
         await ShowAsync(ExperimentSlide.Hedging);
 
