@@ -67,12 +67,17 @@ public sealed class PredictionTests
         await ShowAsync("result-connections");
         await Expect(phone.Locator("#room-card")).ToContainTextAsync("You predicted: all. Some got a reply");
         browsers.AssertNoComplaints();
+        var cookies = string.Join("; ", (await phone.Context.CookiesAsync()).Select(cookie => $"{cookie.Name}={cookie.Value}"));
         await browsers.ClosePagesAsync();
 
         await program.InterruptAsync();
         await using var restarted = await DemoProgram.RestartAsync(program);
         await BecomesAsync(restarted, Both);
         await restarted.DoAsync(Requests.Reset);
+        using var reader = new HttpClient(new SocketsHttpHandler { UseCookies = false });
+        reader.DefaultRequestHeaders.Add("Cookie", cookies);
+        var takeaways = await reader.GetStringAsync(new Uri(restarted.Address, "/takeaways"), Ct);
+        Assert.Equal(2, takeaways.Split("You predicted").Length - 1);
         await Until.SeenAsync(
             "the report's line", async () => (await restarted.PageAsync("/report")).Body,
             page => page.Contains("Attendees predicted: works 2, is refused 0, times out 1. The shop timed out", StringComparison.Ordinal));
@@ -114,9 +119,10 @@ public sealed class PredictionTests
         await AnswerAsync(program, 1, "pods", "works");
 
         await program.AskAsync("", $"/{talk}/cancel");
-        await BecomesAsync(program, "pods void 1 works=1 refused=0 timesOut=0");
+        const string Void = "pods void 1 works=1 refused=0 timesOut=0";
+        await BecomesAsync(program, Void);
         var timed = await program.BeginAsync("""{"kind":"story","pause":"3600"}""");
-        await BecomesAsync(program, "");
+        await BecomesAsync(program, Void);
         await program.AskAsync("", $"/{timed}/cancel");
         await program.BeginAsync(Talk);
 

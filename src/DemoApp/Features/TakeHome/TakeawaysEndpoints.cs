@@ -31,7 +31,7 @@ internal static class TakeawaysEndpoints
             from prediction in services.GetRequiredService<RoomPredictions>().Current
             where prediction.State == PredictionState.Decided
             select new Guess(prediction, answers.FindOwn(http.Request, prediction));
-        var results = ExperimentCookie.Read(http.Request, services.GetRequiredService<ExperimentRunner>().Results?.Talk);
+        var results = ExperimentCookie.Read(http.Request, services.GetRequiredService<ExperimentRunner>().Results);
         var outage = services.GetRequiredService<ObservationStream>().Outage;
 
         http.Response.Headers.CacheControl = "no-store";

@@ -5,7 +5,7 @@ using DemoApp.Redis;
 
 namespace DemoApp.Features.Room.Experiments;
 
-/// <summary>Follows the last talk with slides on every replica: it opens and closes the connections, and shows the slide.</summary>
+/// <summary>Follows the last talk on every replica: it opens and closes the connections, and shows the slide.</summary>
 internal sealed class ExperimentFollower(
     OperationLog operations, ExperimentRunner runner, TestClients testClients, TestdbOptions testdb, IHostApplicationLifetime lifetime,
     TimeProvider time, ILogger<ExperimentFollower> logger) : IHostedService
@@ -36,10 +36,10 @@ internal sealed class ExperimentFollower(
     {
         lock (gate)
         {
-            var talk = operations.Current.FirstOrDefault(operation => operation.Story is { HasSlides: true });
+            var talk = operations.LastTalk;
             // A talk that repeats has a new experiment in each round.
             var results = runner.KeepResults(talk is null ? null : AudienceView.Hash($"{talk.Id} {talk.Story!.Round}"));
-            var story = talk is { IsRunning: true } && !hasStopped ? talk.Story : null;
+            var story = talk is { IsRunning: true, Story.HasSlides: true } && !hasStopped ? talk.Story : null;
 
             var unused = KeepOpenLocked(story is null ? [] : [.. FindDestinations(story)]);
             var trial = story is null ? null : FindTrialLocked(story, results!);

@@ -16,7 +16,7 @@ internal sealed class ExperimentRunner(TimeProvider time)
     /// <summary>Null while no slide of the experiment is shown. Reading never waits, so a fail page can use it.</summary>
     public Trial? Current => current;
 
-    /// <summary>The phones' results in the talk with slides that runs, or else in the last one. Null if there is none.</summary>
+    /// <summary>The phones' results in the talk that runs, or else in the last one. Null if there is none.</summary>
     public ResultStore? Results => results?.Phones;
 
     /// <summary>The results on the shown slide, for the other replicas.</summary>
@@ -99,7 +99,7 @@ internal sealed class ExperimentRunner(TimeProvider time)
         {
             underWay.Remove((party, sender.Key, trial.Shown.Slide));
         }
-        return new(store.Talk, trial.Shown.Slide, result);
+        return new(store, trial.Shown.Slide, result);
     }
 }
 
@@ -122,4 +122,4 @@ internal sealed record Trial(ShownExperiment Shown, Func<Attendee, Task> Client,
 /// <param name="IsNew">False if this is an earlier request of the same participant.</param>
 internal sealed record PendingRequest(Task<EndedRequest> Ended, bool IsNew);
 
-internal sealed record EndedRequest(string Talk, ExperimentSlide Slide, ExperimentResult Result);
+internal sealed record EndedRequest(ResultStore Store, ExperimentSlide Slide, ExperimentResult Result);

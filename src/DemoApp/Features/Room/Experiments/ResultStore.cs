@@ -31,6 +31,15 @@ internal sealed class ResultStore(string talk)
         }
     }
 
+    public OwnResults FindOwn(string key)
+    {
+        lock (gate)
+        {
+            var answered = bySlide.Where(pair => pair.Value.ByAttendee.ContainsKey(key));
+            return new(answered.ToImmutableDictionary(pair => pair.Key, pair => pair.Value.ByAttendee[key].Value));
+        }
+    }
+
     public ExperimentShare CreateShare(ExperimentSlide slide)
     {
         lock (gate)

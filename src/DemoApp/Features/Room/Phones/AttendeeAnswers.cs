@@ -65,6 +65,12 @@ internal sealed class AttendeeAnswers(RoomPredictions room, AttendeeWrites write
             return new QuestionCard(question.Id, question.Text, [.. buttons]);
         }
 
+        // Only the cookie outlasts a restart, and it has missed this answer if the reply was lost.
+        if (own is not null && own != AnswerCookie.Read(http.Request, question, shown))
+        {
+            AnswerCookie.Give(http, shown, own);
+        }
+
         var company = own is null ? "" : DescribeCompany(shown.Counts?.GetValueOrDefault(own.Id) - 1);
         return new ResultCard(question.Text, own?.Text, company, shown.Result);
     }

@@ -1,6 +1,8 @@
 using System.Globalization;
+using DemoApp.Features.Audience;
 using DemoApp.Features.Room.Experiments;
 using DemoApp.Features.Shop;
+using DemoApp.Features.Shop.Carts;
 
 namespace DemoApp.Features.Room.Phones;
 
@@ -11,14 +13,14 @@ namespace DemoApp.Features.Room.Phones;
 internal static class ExperimentCookie
 {
     private const string Name = "experiment";
-    private static readonly TimeSpan Life = TimeSpan.FromDays(1);
+    private static readonly TimeSpan Life = TimeSpan.FromDays(7);
 
-    /// <summary>Returns the attendee's results in that talk.</summary>
-    public static OwnResults Read(HttpRequest request, string? talk)
+    /// <summary>Returns the attendee's results in a talk. Its store fills in those whose response has not reached the browser.</summary>
+    public static OwnResults Read(HttpRequest request, ResultStore? talk)
     {
+        var own = CartCookie.Read(request) is { } id && talk is not null ? talk.FindOwn(AudienceView.Hash(id)) : OwnResults.None;
         var fields = CookieText.Find(request, Name).ToString().Split('~');
-        var own = OwnResults.None;
-        if (fields[0] != talk)
+        if (fields[0] != talk?.Talk)
         {
             return own;
         }

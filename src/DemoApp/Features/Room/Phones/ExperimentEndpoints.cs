@@ -60,9 +60,9 @@ internal static class ExperimentEndpoints
 
     private static async Task<ExperimentReply> FinishAsync(HttpContext http, PendingRequest request)
     {
-        var (talk, slide, result) = await request.Ended.WaitAsync(http.RequestAborted);
-        var own = ExperimentCookie.Read(http.Request, talk).With(slide, result);
-        ExperimentCookie.Give(http, talk, own);
+        var (store, slide, result) = await request.Ended.WaitAsync(http.RequestAborted);
+        var own = ExperimentCookie.Read(http.Request, store).With(slide, result);
+        ExperimentCookie.Give(http, store.Talk, own);
         return own.Describe(slide)!;
     }
 

@@ -45,7 +45,7 @@ internal sealed class RoomCards(RoomPredictions predictions, ExperimentRunner ex
 
     private StopwatchCard DescribeStopwatch(HttpContext http, ExperimentSlide slide)
     {
-        if (ExperimentCookie.Read(http.Request, experiment.Results?.Talk).Describe(slide) is not { } last)
+        if (ExperimentCookie.Read(http.Request, experiment.Results).Describe(slide) is not { } last)
         {
             return new(slide.Id, slide.Title, Last: null);
         }

@@ -39,7 +39,7 @@ internal sealed class StoryQuestions(RoomPredictions room, OperationLog log, Aud
     private static ImmutableArray<Prediction> Stop(Operation talk) =>
         talk.FinishedAt is { } end ? PredictionRules.Stop(talk.Story!.Predictions ?? [], end) : talk.Story!.Predictions ?? [];
 
-    private bool IsAsking(Operation? operation) => IsOn && operation?.Story is { Pause: null, Rehearsal: false };
+    private bool IsAsking(Operation? operation) => IsOn && operation?.Story is { IsForRoom: true };
 
     private Operation Store(Operation talk, ImmutableArray<Prediction> asked)
     {
@@ -48,16 +48,14 @@ internal sealed class StoryQuestions(RoomPredictions room, OperationLog log, Aud
         return counted == stored ? talk : talk with { Scenario = talk.Story! with { Predictions = counted } };
     }
 
-    /// <summary>Shows the talk that runs, or else the last one, until something else is broken or played.</summary>
+    /// <summary>Shows the talk that runs, or else the last one, so that attendees keep their predictions until the next talk.</summary>
     private void Show()
     {
         lock (gate)
         {
-            // A running story is listed before the operations that it starts.
-            var latest = log.Current.FirstOrDefault(other => other.Kind.Intent is Intent.Present or Intent.Exercise);
-            var hasNewOutage = log.Current.Any(other => other.Kind.Intent == Intent.Fail && other.StartedAt > latest?.FinishedAt);
+            var latest = log.LastTalk;
             // Version 0.14.0 left a question open in the record of a talk that was stopped.
-            var asked = IsAsking(latest) && !hasNewOutage ? Stop(latest!) : [];
+            var asked = IsAsking(latest) ? Stop(latest!) : [];
             var running = latest is { IsRunning: true } ? latest.Story : null;
             room.ShowTalk(asked, Slide.FindQuestion(running?.Slide), isRunning: running is not null);
         }

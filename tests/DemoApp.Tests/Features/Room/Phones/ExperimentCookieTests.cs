@@ -1,3 +1,4 @@
+using DemoApp.Features.Audience;
 using DemoApp.Features.Room;
 using DemoApp.Features.Room.Experiments;
 using DemoApp.Features.Room.Phones;
@@ -22,6 +23,20 @@ public sealed class ExperimentCookieTests
         Assert.Empty(Read(cookie, talk: "second").BySlide);
     }
 
+    [Fact]
+    public void Result_WhoseResponseWasLost_ComesFromTheStore()
+    {
+        var (id, store) = ($"{1:x32}", new ResultStore("first"));
+        ExperimentResult lost = new(ExperimentOutcome.Failed, 5500), known = new(ExperimentOutcome.Failed, 1001);
+        store.Add(ExperimentSlide.Defaults, AudienceView.Hash(id), lost, endedAt: 1);
+        store.Add(ExperimentSlide.Hedging, "a neighbour", lost, endedAt: 1);
+        var http = new DefaultHttpContext { Request = { Headers = { Cookie = $"cart={id}; experiment=first~~f1001.0~~" } } };
+
+        var own = ExperimentCookie.Read(http.Request, store);
+
+        Assert.Equal((2, lost, known), (own.BySlide.Count, own.Find(ExperimentSlide.Defaults), own.Find(ExperimentSlide.Timeout)));
+    }
+
     [Theory]
     [InlineData("")]
     [InlineData("experiment=first")]
@@ -30,5 +45,5 @@ public sealed class ExperimentCookieTests
     public void Cookie_ThatWasEdited_HasNoResult(string cookie) => Assert.Empty(Read(cookie, talk: "first").BySlide);
 
     private static OwnResults Read(string cookie, string talk) =>
-        ExperimentCookie.Read(new DefaultHttpContext { Request = { Headers = { Cookie = cookie } } }.Request, talk);
+        ExperimentCookie.Read(new DefaultHttpContext { Request = { Headers = { Cookie = cookie } } }.Request, new(talk));
 }

@@ -82,6 +82,31 @@ public sealed class RoomCardTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Answers_AfterARestart_AreBothKnown_AlsoOneWhoseReplyWasLost()
+    {
+        var second = new Prediction(Question.Connections.Id, PredictionState.Open, Open.OpenedAt.AddMinutes(1));
+        Predictions.ShowTalk([Open], Question.Pods);
+        await AnswerAsync("refused");
+        host.Cookies.GetAllCookies()["answer"]!.Value = "<edited>";
+        Predictions.ShowTalk([Closed, second], Question.Pods);
+        await host.GetAsync(Path);
+        (await host.PostAsync("/api/v1/predictions/connections", ("answer", "none"), ("site", "site-a"))).Dispose();
+
+        await using var restarted = await ShopHost.StartAsync(redis.Port);
+        restarted.Cookies = host.Cookies;
+
+        Assert.Contains("You predicted: <b>is refused</b>", await ReadResultAsync(Question.Pods), StringComparison.Ordinal);
+        Assert.Contains("You predicted: <b>none</b>", await ReadResultAsync(Question.Connections), StringComparison.Ordinal);
+
+        async Task<string> ReadResultAsync(Question question)
+        {
+            var room = restarted.Services.GetRequiredService<RoomPredictions>();
+            room.ShowTalk([Closed, second with { State = PredictionState.Closed }], question);
+            return (await restarted.GetAsync(Path)).Body;
+        }
+    }
+
+    [Fact]
     public async Task LateAnswer_OfABrowser_ReturnsToTheShopWithASentence_AndAProgramGets409()
     {
         Predictions.ShowTalk([Closed]);
