@@ -51,6 +51,23 @@ public sealed class ExperimentTests
     }
 
     [Fact]
+    public async Task Room_AfterARestartInTheFailover_GetsWhatItGotBefore()
+    {
+        await using var program = await DemoProgram.StartAsync();
+        var talk = await program.BeginAsync(Talk);
+        await PlayAsync(program, talk, "break", "defaults");
+        await PlayAsync(program, talk, "federate", "one-connection");
+
+        await program.InterruptAsync();
+        await using var restarted = await DemoProgram.RestartAsync(program);
+
+        await Until.SeenAsync("the slide", () => SendAsync(restarted, 1), response => response.Status == 200);
+        await RoomBecomesAsync(restarted, replied: count => count is > 0 and < 16);
+        await ShowAsync(restarted, talk, "hedging");
+        await RoomBecomesAsync(restarted, replied: count => count == 16);
+    }
+
+    [Fact]
     public async Task Results_OfSeveralReplicas_AddUp_AndCountAnAttendeeOnce()
     {
         await using var lab = await DemoProgram.StartAsync("0.05", "--Report:Keep=none");

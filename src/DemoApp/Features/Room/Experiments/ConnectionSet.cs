@@ -11,6 +11,9 @@ internal sealed class ConnectionSet : IAsyncDisposable
 {
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(200);
 
+    /// <summary>A Service forwards to a new endpoint a moment after Kubernetes lists it.</summary>
+    private static readonly TimeSpan ProxyDelay = TimeSpan.FromMilliseconds(500);
+
     private readonly CancellationTokenSource closed = new();
     private readonly TimeProvider time;
     private readonly Task<Connection[]> opening;
@@ -69,6 +72,11 @@ internal sealed class ConnectionSet : IAsyncDisposable
     /// <summary>They connect in one go, so a Service that takes its endpoints in turn gives neighbours different ones.</summary>
     private async Task<Connection[]> OpenAsync(SiteConfig site, string service, int count, Action<ConfigurationOptions> configure)
     {
+        if (service == TestdbRoute.Federated)
+        {
+            await Task.Delay(ProxyDelay, time, closed.Token);
+        }
+
         ConfigurationOptions? settings;
         while ((settings = FindSettings(site, service)) is null)
         {

@@ -1,13 +1,17 @@
 using DemoApp.Features.Audience;
 using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Room.Questions;
+using DemoApp.Kubernetes;
 using DemoApp.Platform.Background;
 using DemoApp.Redis;
+using DemoApp.Redis.Probing;
 
 namespace DemoApp.Features.Room.Experiments;
 
 /// <summary>Follows the last talk on every replica: it opens and closes the connections, and shows the slide.</summary>
 internal sealed class ExperimentFollower(
-    OperationLog operations, ExperimentRunner runner, TestClients testClients, TestdbOptions testdb, IHostApplicationLifetime lifetime,
+    OperationLog operations, ClusterWatchers clusters, EndpointProbes probes, TestdbMonitor monitor, ObservedStates states,
+    PredictionObserver observer, ExperimentRunner runner, TestClients testClients, TestdbOptions testdb, IHostApplicationLifetime lifetime,
     TimeProvider time, ILogger<ExperimentFollower> logger) : IHostedService
 {
     private readonly Lock gate = new();
@@ -19,20 +23,22 @@ internal sealed class ExperimentFollower(
 
     public Task StartAsync(CancellationToken cancellationToken)
     {
-        operations.Changed += OnOperation;
-        OnOperation(null);
+        operations.Changed += _ => Follow();
+        clusters.Changed += _ => Follow();
+        probes.Changed += Follow;
+        monitor.Changed += Follow;
+        Follow();
         return Task.CompletedTask;
     }
 
     public async Task StopAsync(CancellationToken cancellationToken)
     {
-        operations.Changed -= OnOperation;
         hasStopped = true;
-        OnOperation(null);
+        Follow();
         await closing.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    private void OnOperation(Operation? changed)
+    private void Follow()
     {
         lock (gate)
         {
@@ -42,7 +48,7 @@ internal sealed class ExperimentFollower(
             var story = talk is { IsRunning: true, Story.HasSlides: true } && !hasStopped ? talk.Story : null;
 
             var unused = KeepOpenLocked(story is null ? [] : [.. FindDestinations(story)]);
-            var trial = story is null ? null : FindTrialLocked(story, results!);
+            var trial = story is null ? null : FindTrialLocked(story, results!, isReopened: unused is not []);
             if (trial != runner.Current || unused.Length > 0)
             {
                 SwitchLocked(trial, unused);
@@ -59,9 +65,20 @@ internal sealed class ExperimentFollower(
             yield return new(site.Name, TestdbRoute.Own);
             if (needsFederated && site.Name == story.Cluster)
             {
-                yield return new(site.Name, TestdbRoute.Federated);
+                yield return new(site.Name, TestdbRoute.Federated, DescribeEndpoints(site.Name));
             }
         }
+    }
+
+    /// <summary>
+    /// A connection keeps the endpoint that it got, so those that were opened before a change would show a Service that no longer exists.
+    /// What its probes get counts too, because a database that starts or stops has dropped its connections.
+    /// </summary>
+    private string DescribeEndpoints(string cluster)
+    {
+        var world = states.Current;
+        var addresses = (world.Cluster(cluster).Federated ?? []).Where(endpoint => endpoint.Ready).Select(endpoint => endpoint.Address);
+        return string.Join(' ', addresses.Zip(observer.Observe(cluster, world).Endpoints).Order());
     }
 
     /// <returns>The connections that are no longer needed.</returns>
@@ -80,17 +97,18 @@ internal sealed class ExperimentFollower(
     }
 
     /// <returns>Null unless the story shows a slide of the experiment that has its connections. An edited record may not.</returns>
-    private Trial? FindTrialLocked(StoryView story, TalkResults results)
+    private Trial? FindTrialLocked(StoryView story, TalkResults results, bool isReopened)
     {
-        if (ExperimentSlide.Find(story.Slide) is not { } slide || story.Cluster is not { } cluster
-            || !open.TryGetValue(new(cluster, slide.Service), out var connections))
+        var slide = ExperimentSlide.Find(story.Slide);
+        var destination = open.Keys.FirstOrDefault(known => known.Cluster == story.Cluster && known.Service == slide?.Service);
+        if (slide is null || destination is null)
         {
             return null;
         }
 
-        var shown = new ShownExperiment(slide, cluster);
-        var isSame = runner.Current is { } current && current.Shown == shown && current.Phones == results.Phones;
-        return isSame ? runner.Current : new(shown, connections.CreateClient(slide), results.Phones, results.TestClients);
+        var shown = new ShownExperiment(slide, destination.Cluster);
+        var isSame = !isReopened && runner.Current is { } current && current.Shown == shown && current.Phones == results.Phones;
+        return isSame ? runner.Current : new(shown, open[destination].CreateClient(slide), results.Phones, results.TestClients);
     }
 
     private void SwitchLocked(Trial? trial, ConnectionSet[] unused)
@@ -117,5 +135,6 @@ internal sealed class ExperimentFollower(
         }
     }
 
-    private sealed record Destination(string Cluster, string Service);
+    /// <param name="Endpoints">The connections are opened anew when this changes.</param>
+    private sealed record Destination(string Cluster, string Service, string Endpoints = "");
 }
