@@ -16,7 +16,7 @@ function open(t) {
     const reply = (body, status = 200, headers = {}) => resolve({ status, headers: new Headers(headers), json: async () => body });
     requests.push({ signal, fail: reject, reply });
   }));
-  globalThis.document = { hidden: false };
+  globalThis.document = Object.assign(new EventTarget(), { hidden: false });
   t.after(() => runStopwatch(null));
 
   function show(slide) {
@@ -50,14 +50,14 @@ test("Stopwatch_RunsWhileOneRequestWaits_ShowsItsResult_AndThenSendsTheNext", as
   assert.deepEqual(read(), ["", "0.5 s", WAITING]);
 });
 
-test("Stopwatch_OnTheNextSlide_GivesUpItsRequest_AndShowsNoResultOfAnotherSlide", async (t) => {
+test("Stopwatch_OnTheNextSlide_LetsItsRequestEnd_AndShowsNoResultOfAnotherSlide", async (t) => {
   const { requests, show, pass } = open(t);
   show("defaults");
 
   const read = show("timeout");
   requests[1].reply(FAILED);
   await pass(0);
-  assert.deepEqual([requests[0].signal.aborted, read()], [true, ["", "–", ""]]);
+  assert.deepEqual([requests[0].signal.aborted, read()], [false, ["", "–", ""]]);
   runStopwatch(null);
   await pass(10_000);
   assert.equal(requests.length, 2);
@@ -84,6 +84,16 @@ test("Stopwatch_WhileTheServerHasAnEarlierRequest_KeepsRunning_AndTimesTheNextFr
   await pass(100);
   await pass(300);
   assert.deepEqual([read(), requests.length], [["", "0.3 s", WAITING], 2]);
+});
+
+test("Stopwatch_OnAPhoneThatWasLocked_DoesNotBlameTheDemo_AndSendsTheNext", async (t) => {
+  const { requests, show, pass } = open(t), read = show("defaults");
+
+  globalThis.document.dispatchEvent(new Event("visibilitychange"));
+  await pass(30_100);
+  assert.deepEqual(read(), ["", "–", ""]);
+  await pass(2000);
+  assert.equal(requests.length, 2);
 });
 
 test("Stopwatch_InAHiddenTab_SendsNothing", async (t) => {

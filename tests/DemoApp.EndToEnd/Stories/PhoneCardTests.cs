@@ -53,6 +53,30 @@ public sealed class PhoneCardTests
     }
 
     [Fact]
+    public async Task Card_ThatLeaves_MovesNoProduct_AndStillShowsALateAnswersRefusal()
+    {
+        await using var program = await DemoProgram.StartAsync();
+        await using var browsers = await Browsers.StartAsync();
+        var talk = await program.BeginAsync(Talk);
+        await ShowAsync(program, talk, "ask-pods");
+        var phone = await browsers.OpenAsync($"{program.Address}", Phone());
+        var add = phone.Locator("#add button").First;
+        var top = (await add.BoundingBoxAsync())!.Y;
+        await phone.RouteAsync("**/api/v1/predictions/*", async route =>
+        {
+            await program.AskAsync("", $"/{talk}/cancel");
+            await route.ContinueAsync();
+        });
+
+        await Button(phone, "works").ClickAsync();
+
+        await Expect(phone.GetByText("your answer does not count")).ToBeVisibleAsync();
+        Assert.Equal(top, (await add.BoundingBoxAsync())!.Y, tolerance: 1);
+        await Expect(phone.Locator(Card)).ToBeHiddenAsync();
+        Assert.Equal(top, (await add.BoundingBoxAsync())!.Y, tolerance: 1);
+    }
+
+    [Fact]
     public async Task Phones_OnEachSlideOfTheExperiment_SendRequests_AndOfferTheTakeawaysAtTheEnd()
     {
         await using var program = await DemoProgram.StartAsync();

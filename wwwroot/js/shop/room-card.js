@@ -7,6 +7,8 @@ import { setText } from "../shared/dom/text.js";
 import { rooted } from "../shared/root.js";
 
 const NOT_CONFIRMED = "Your answer was not confirmed. Tap it again.";
+/** A late answer's card has left, so its refusal stands alone for this long. */
+const REFUSAL_MS = 10_000;
 
 const card = () => /** @type {HTMLElement} */ (document.getElementById("room-card"));
 /** @param {Element} element */
@@ -16,6 +18,9 @@ const answerOn = (element) => element.querySelector('[aria-pressed="true"]')?.ge
 
 /** The requests take turns, so the last tap is the one that counts, and the card shows it. */
 let queue = Promise.resolve(), isLoading = false;
+let refusal = "", refusalTimer = 0;
+/** The space above the products that a card has left behind. */
+let gap = 0;
 
 export function startCard() {
   runStopwatch(card().querySelector(".stopwatch"));
@@ -29,6 +34,7 @@ export function startCard() {
   });
   // The attendee may have answered in another tab.
   document.addEventListener("visibilitychange", () => { if (!document.hidden && card().querySelector(".question")) update(); });
+  addEventListener("scroll", () => { if (gap > 0 && scrollY >= gap) keepProductsInPlace(() => {}); });
 }
 
 /** @param {string | null | undefined} version The heartbeat's. It is null without a card, and undefined before the first heartbeat. */
@@ -54,7 +60,11 @@ async function load() {
   const fresh = status === 200 ? page?.getElementById("room-card") : null;
   if (!fresh) return;
   const isNews = !fresh.hidden && versionOf(fresh) !== versionOf(card());
-  keepProductsInPlace(() => morph(card(), fresh));
+  if (isNews || card().querySelector(".question")) refusal = "";
+  keepProductsInPlace(() => {
+    morph(card(), fresh);
+    if (refusal) drawRefusal();
+  });
   // The card does not stick to the top on the fail page, or in a very low window.
   if (isNews && getComputedStyle(/** @type {Element} */ (card().parentElement)).position !== "sticky") scrollTo(0, 0);
   runStopwatch(card().querySelector(".stopwatch"));
@@ -80,13 +90,37 @@ async function send(action, answer) {
 
 /** @param {string} text */
 function showRefusal(text) {
-  keepProductsInPlace(() => setText(/** @type {Element} */ (card().querySelector(".refusal")), text));
+  refusal = text;
+  keepProductsInPlace(drawRefusal);
+  clearTimeout(refusalTimer);
+  if (!text || card().querySelector(".question")) return;
+  refusalTimer = window.setTimeout(() => {
+    refusal = "";
+    update();
+  }, REFUSAL_MS);
 }
 
-/** Scrolls by what the card has grown, so that no button moves under a finger. @param {() => void} change */
+function drawRefusal() {
+  if (refusal) card().hidden = false;
+  setText(/** @type {Element} */ (card().querySelector(".refusal")), refusal);
+}
+
+/**
+ * Scrolls by what the card has grown, so that no button moves under a finger. At the top of the page, a card that leaves cannot be
+ * scrolled back, so its space stays until the attendee has scrolled past it.
+ * @param {() => void} change
+ */
 function keepProductsInPlace(change) {
   const top = () => document.getElementById("add")?.getBoundingClientRect().top ?? 0;
   const before = top();
   change();
+  setGap(0);
   scrollBy(0, top() - before);
+  setGap(Math.max(0, Math.floor(before - top())));
+}
+
+/** @param {number} pixels */
+function setGap(pixels) {
+  gap = pixels;
+  document.getElementById("main")?.style.setProperty("margin-top", gap > 0 ? `${gap}px` : "");
 }
