@@ -16,6 +16,8 @@ internal static class ConnectionSettings
         configuration.AbortOnConnectFail = true;
         configuration.BacklogPolicy = BacklogPolicy.FailFast;
         configuration.ConnectRetry = 1;
+        // By default a connect waits for every node of a Redis Cluster, and for every replica that a Sentinel names, even a dead one.
+        configuration.ConnectMode = ConnectMode.OnDemand;
         configuration.BeforeSocketConnect += (endpoint, _, socket) => socket.DisableSynRetriesOnLoopback(endpoint);
         // The deadlines are ours; the library's only bound what a forgotten call may hold.
         // They also count the time in which this process does not run, so a connect gets far more than ours.
@@ -25,6 +27,8 @@ internal static class ConnectionSettings
         configuration.AsyncTimeout = (int)(options.Deadline * 3).TotalMilliseconds;
         // What its heartbeat would find is found by the probers, and sooner.
         configuration.HeartbeatInterval = options.Deadline * 3;
+        // The periodic check sends ROLE, which Redis Enterprise lacks and the shop's ACL refuses. The probers notice a replica.
+        configuration.ConfigCheckSeconds = 0;
         configuration.ClientName ??= clientName;
         // The library counts INFO and CLIENT LIST as admin commands. Its handshake also sends CONFIG GET, which a server may refuse.
         configuration.AllowAdmin = true;

@@ -43,7 +43,7 @@ internal sealed class ConnectionSet : IAsyncDisposable
         await ((Task)opening).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (opening.IsCompletedSuccessfully)
         {
-            await Task.WhenAll((await opening).Select(connection => connection.CloseAsync(time)));
+            await Task.WhenAll((await opening).Select(connection => connection.CloseAsync()));
         }
         closed.Dispose();
     }
@@ -93,9 +93,11 @@ internal sealed class ConnectionSet : IAsyncDisposable
         return (await connections[index].Connecting).GetDatabase();
     }
 
+    /// <summary>The library cannot cancel a connect, and hands out its multiplexer early only when an attempt has ended.</summary>
     private sealed class Connection
     {
         private volatile Socket? socket;
+        private volatile bool isClosed;
 
         public Connection(ConfigurationOptions settings)
         {
@@ -105,25 +107,35 @@ internal sealed class ConnectionSet : IAsyncDisposable
                 {
                     socket = opened;
                 }
+                if (isClosed)
+                {
+                    opened.Dispose();
+                }
+            };
+            settings.ConnectionAttemptCompleted += (sender, _) =>
+            {
+                if (isClosed && sender is ConnectionMultiplexer multiplexer)
+                {
+                    multiplexer.Dispose();
+                }
             };
             Connecting = ConnectionMultiplexer.ConnectAsync(settings);
         }
 
         public Task<ConnectionMultiplexer> Connecting { get; }
 
-        public async Task CloseAsync(TimeProvider time)
+        public async Task CloseAsync()
         {
-            // The library cannot cancel a connect, but it gives up when its socket is closed.
-            while (!Connecting.IsCompleted)
-            {
-                socket?.Dispose();
-                await ((Task)Connecting.WaitAsync(RetryInterval, time)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            }
             if (Connecting.IsCompletedSuccessfully)
             {
                 await using var multiplexer = await Connecting;
                 await multiplexer.CloseAsync(allowCommandsToComplete: false);
+                return;
             }
+
+            isClosed = true;
+            socket?.Dispose();
+            _ = FailFastConnector.AbandonAsync(Connecting);
         }
     }
 }
