@@ -127,7 +127,7 @@ internal sealed record ExperimentSlide(string Id, string Name, Act Before, strin
     public Func<ExperimentResult, OwnResults, string> PhoneWords { get; init; } = (result, _) => ExperimentWords.DescribeOwn(result);
 
     /// <summary>The C# of this slide's client.</summary>
-    public ImmutableArray<CodeLine> Code => ExperimentCode.Read(Id);
+    public ImmutableArray<CodeLine> Code => ShownCode.ReadRegion(Id);
 
     public static new ExperimentSlide? Find(string? id) => Slide.Find(id) as ExperimentSlide;
 

@@ -3,6 +3,7 @@ using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Room.Experiments;
 using DemoApp.Features.Room.Phones;
 using DemoApp.Features.Room.Questions;
+using DemoApp.Features.Stage;
 using DemoApp.Platform.Assets;
 using DemoApp.Platform.Html;
 
@@ -11,19 +12,9 @@ namespace DemoApp.Features.TakeHome;
 /// <summary>The page that an attendee keeps. The presenter's laptop will be gone when they read it, so it loads nothing else.</summary>
 internal static class TakeawaysEndpoints
 {
-    public static void MapTakeaways(this IEndpointRouteBuilder app)
-    {
-        app.MapGet("/takeaways", (HttpContext http) => Render(http, isSaved: false)).ExcludeFromDescription();
-        app.MapGet($"/{TakeawaysModel.FileName}", Download).ExcludeFromDescription();
-    }
+    public static void MapTakeaways(this IEndpointRouteBuilder app) => app.MapGet("/takeaways", Render).ExcludeFromDescription();
 
-    private static HtmlResult Download(HttpContext http)
-    {
-        http.Response.Headers.ContentDisposition = $"attachment; filename={TakeawaysModel.FileName}";
-        return Render(http, isSaved: true);
-    }
-
-    private static HtmlResult Render(HttpContext http, bool isSaved)
+    private static HtmlResult Render(HttpContext http)
     {
         var services = http.RequestServices;
         var answers = services.GetRequiredService<AttendeeAnswers>();
@@ -35,21 +26,16 @@ internal static class TakeawaysEndpoints
         var outage = services.GetRequiredService<ObservationStream>().Outage;
 
         http.Response.Headers.CacheControl = "no-store";
-        var takeaways = OwnTakeaways.Create(outage.Ending, [.. guesses], results);
+        var blocks = TakeawaysDocument.Create(outage.Ending, [.. guesses], results, services.GetRequiredService<StageOptions>().Link);
         var styles = InlineStyles.Allow(http, "/css/takeaways.css");
-        return new(TakeawaysPage.Create(new() { Takeaways = takeaways, Styles = styles, IsSaved = isSaved }));
+        return new(TakeawaysPage.Create(new() { Blocks = blocks, Styles = styles }));
     }
 }
 
 /// <summary>It is public only because RazorSlices needs that.</summary>
 public sealed class TakeawaysModel
 {
-    internal const string FileName = "redis-outage-takeaways.html";
-
-    internal ImmutableArray<OwnTakeaway> Takeaways { get; init; }
+    internal ImmutableArray<Block> Blocks { get; init; }
 
     internal string Styles { get; init; } = "";
-
-    /// <summary>The saved file has no link to DemoApp.</summary>
-    internal bool IsSaved { get; init; }
 }

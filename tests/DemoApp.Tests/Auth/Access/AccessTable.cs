@@ -80,7 +80,6 @@ internal static partial class AccessTable
         new("GET", "/proxy-check", Caller.Anonymous),
         new("GET", "/away.html", Caller.Anonymous),
         new("GET", "/takeaways", Caller.Anonymous),
-        new("GET", "/redis-outage-takeaways.html", Caller.Anonymous),
         new("GET", "/stage/", Caller.Anonymous),
         new("GET", "/stage/qr.svg", Caller.Anonymous),
         new("GET", "/stage/link.svg", Caller.Anonymous),

@@ -8,8 +8,8 @@ namespace DemoApp.Features.Room.Experiments;
 internal delegate Task ExperimentClient(int phone);
 
 /// <summary>
-/// The experiment's four clients. This file is embedded, and the stage shows each slide's regions, with the line that ends in "new"
-/// marked. Keep their lines short. StackExchange.Redis takes no cancellation token, so a timeout only works through WaitAsync.
+/// The experiment's four clients. This file is embedded, and the stage shows each slide's regions, with the lines that end in "new"
+/// marked. Keep their lines short. A connect takes no cancellation token, so WaitAsync ends the wait for one.
 /// </summary>
 internal static class ExperimentClients
 {
@@ -18,9 +18,9 @@ internal static class ExperimentClients
 
     public static ExperimentClient Defaults(Task<IDatabase> connected) => async _ =>
     {
-        var database = await connected;
+        var db = await connected;
         #region defaults
-        await database.StringGetAsync(Key); // new
+        await db.Strings.GetAsync(Key); // new
         #endregion
     };
 
@@ -34,10 +34,10 @@ internal static class ExperimentClients
         return async _ =>
         {
             // A replica that has started during the outage is still connecting.
-            var database = await pipeline.ExecuteAsync(async token => await connected.WaitAsync(token));
+            var db = await pipeline.ExecuteAsync(async token => await connected.WaitAsync(token));
             #region timeout
-            await pipeline.ExecuteAsync(async token =>
-                await database.StringGetAsync(Key).WaitAsync(token));
+            await pipeline.ExecuteAsync(token =>
+                db.Strings.GetAsync(Key, cancellationToken: token));
             #endregion
         };
     }
@@ -48,13 +48,13 @@ internal static class ExperimentClients
         return async phone => await pipeline.ExecuteAsync(async token =>
         {
             #region one-connection
-            var database = await connections[phone].WaitAsync(token); // new
-            await database.StringGetAsync(Key).WaitAsync(token);
+            var db = await connections[phone].WaitAsync(token); // new
+            await db.Strings.GetAsync(Key, cancellationToken: token);
             #endregion
         });
     }
 
-    public static ExperimentClient Hedging(IReadOnlyList<Task<IDatabase>> connections)
+    public static ExperimentClient Hedging(IReadOnlyList<Task<IDatabase>> all)
     {
         #region hedging
         var delay = TimeSpan.FromMilliseconds(200);
@@ -65,13 +65,16 @@ internal static class ExperimentClients
         #endregion
         return async phone =>
         {
-            var attempts = 0;
+            // The first attempt takes the phone's own connection, as on the slide before.
+            var connections = Enumerable.Range(phone, 4).Select(index => all[index % all.Count]).ToArray();
+            #region hedging
+            var next = 0;
             await pipeline.ExecuteAsync(async token =>
             {
-                var next = phone + Interlocked.Increment(ref attempts) - 1;
-                var database = await connections[next % connections.Count].WaitAsync(token);
-                return await database.StringGetAsync(Key).WaitAsync(token);
+                var db = await connections[next++].WaitAsync(token); // new
+                return await db.Strings.GetAsync(Key, cancellationToken: token);
             });
+            #endregion
         };
     }
 }
