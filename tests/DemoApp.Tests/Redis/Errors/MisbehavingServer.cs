@@ -91,6 +91,7 @@ internal sealed class MisbehavingServer : IDisposable
         "INFO" => Bulk("redis_version:7.0.15\r\nrole:master\r\n"),
         "ZADD" => ":0\r\n",
         "HGETALL" or "ZRANGE" => "*0\r\n",
+        "CLIENT" when words is [_, "ID"] => ":1\r\n",
         "CLIENT" or "SELECT" => "+OK\r\n",
         _ => "-ERR unknown command\r\n",
     };
