@@ -4,7 +4,7 @@ using Xunit;
 namespace DemoApp.EndToEnd.Running;
 
 /// <summary>The program, started on a copy of a data directory that a release left (tests/data).</summary>
-public abstract class StoredData(string name) : IAsyncLifetime
+public abstract class StoredData(string name, params string[] settings) : IAsyncLifetime
 {
     private readonly string folder = Directory.CreateTempSubdirectory("demoapp-stored-").FullName;
 
@@ -13,7 +13,7 @@ public abstract class StoredData(string name) : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         Unpack(Path.Combine(Repository.Root, "tests", "data", name), folder);
-        Program = await DemoProgram.StartAsync("0.05", $"--Lab:DataDirectory={folder}");
+        Program = await DemoProgram.StartAsync("0.05", [$"--Lab:DataDirectory={folder}", .. settings]);
     }
 
     public async ValueTask DisposeAsync()

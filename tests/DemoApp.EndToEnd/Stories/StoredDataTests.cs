@@ -116,6 +116,15 @@ public abstract class StoredDataTests(
         Assert.InRange(int.Parse(marks.Succeeded().Output, CultureInfo.InvariantCulture), 25, 30);
     }
 
+    private static string DescribePredictions(JsonNode owner) =>
+        string.Join("; ", owner["predictions"]!.AsArray().Select(prediction => Describe(prediction!)));
+
+    private static string Describe(JsonNode prediction)
+    {
+        var counts = prediction["counts"]!.AsObject().Select(count => $"{count.Key}={count.Value}").Order(StringComparer.Ordinal);
+        return $"{prediction["id"]} {prediction["state"]} {prediction["observed"]}: {string.Join(' ', counts)}";
+    }
+
     private Task<JsonNode> ReportAsync() => JsonAsync($"/api/v1/reports/{reportId}");
 
     private async Task<JsonNode> JsonAsync(string path) =>
@@ -416,15 +425,69 @@ public abstract class StoredDataTests(
         public Task Predictions_AreListedForTheAudience() => Until.SeenAsync(
             "the talk's predictions", async () => DescribePredictions(await JsonAsync("/api/v1/audience")), seen => seen == Predictions);
 
-        private static string DescribePredictions(JsonNode owner) =>
-            string.Join("; ", owner["predictions"]!.AsArray().Select(prediction => Describe(prediction!)));
+        public sealed class Data() : StoredData("release-9d865843");
+    }
 
-        private static string Describe(JsonNode prediction)
+    public sealed class Release6691f739(Release6691f739.Data stored)
+        : StoredDataTests(stored, "6691f739", "20270109-022304-demo-clustera", "Breaking demo-clustera"),
+            IClassFixture<Release6691f739.Data>
+    {
+        private const string Predictions =
+            "pods decided timesOut: refused=2 timesOut=1 works=3; connections decided some: all=1 none=2 some=3";
+
+        protected override string ReportEnding => "reset to the initial state";
+
+        protected override string Operations =>
+            "route:succeeded reset:succeeded repair:succeeded federate:succeeded break:succeeded story:succeeded "
+            + "unfederate:succeeded repair:succeeded federate:succeeded break:succeeded";
+
+        [Fact]
+        public Task Cart_HasItsItemsOrderAndWrites_AndIgnoresAResend() => AssertCartAsync(
+            "cart=5b8e73df0b5942062587efcce5613ad9; "
+                + "writes=5b8e73df.2.demo-clustera:26.demo-clustera!2-1799461471499.demo-clusterb:1.demo-clusterb!1-1799461479487",
+            order: "10136934");
+
+        [Fact]
+        public Task RefreshRate_IsTakenAgain() => Until.SeenAsync(
+            "the refresh rate", async () => (int)(await JsonAsync("/api/v1/audience/refresh"))["seconds"]!, seconds => seconds == 7);
+
+        [Fact]
+        public async Task Talk_HasItsSlidesAndPredictions_AsHasItsReport()
         {
-            var counts = prediction["counts"]!.AsObject().Select(count => $"{count.Key}={count.Value}").Order(StringComparer.Ordinal);
-            return $"{prediction["id"]} {prediction["state"]} {prediction["observed"]}: {string.Join(' ', counts)}";
+            var talk = (await JsonAsync("/api/v1/operations/story-1e62bf4f8354"))["story"]!;
+
+            Assert.Equal(
+                ["ask-pods", "result-pods", "defaults", "timeout", "ask-connections", "one-connection", "result-connections", "hedging"],
+                talk["seenSlides"]!.AsArray().Select(slide => $"{slide}"));
+            Assert.Equal((Predictions, Predictions), (DescribePredictions(talk), DescribePredictions(await ReportAsync())));
         }
 
-        public sealed class Data() : StoredData("release-9d865843");
+        [Fact]
+        public Task Predictions_AreListedForTheAudience() => Until.SeenAsync(
+            "the talk's predictions", async () => DescribePredictions(await JsonAsync("/api/v1/audience")), seen => seen == Predictions);
+
+        public sealed class Data() : StoredData("release-6691f739");
+    }
+
+    /// <summary>Only a team's lab shows the progress in that folder.</summary>
+    public sealed class Release6691f739AsATeam(Release6691f739AsATeam.Data stored) : IClassFixture<Release6691f739AsATeam.Data>
+    {
+        [Fact]
+        public async Task Progress_HasItsStepsOutageAndPredictions()
+        {
+            var ct = TestContext.Current.CancellationToken;
+            var progress = (await stored.Program.Http.GetFromJsonAsync<JsonNode>("/api/v1/progress", ct))!;
+
+            var done = progress["steps"]!.AsArray().Where(step => (bool)step!["isDone"]!)
+                .Select(step => $"{step!["id"]} {step["seconds"]}");
+            Assert.Equal(["connect 38.5", "stake 1.5", "break 3", "watch 11", "failOver 18", "repair 2.6", "reset 0.4"], done);
+            var outage = progress["outage"]!;
+            Assert.Equal("20270109-022123-demo-clustera repaired 14", $"{outage["report"]} {outage["status"]} {outage["downtimeSeconds"]}");
+            Assert.Equal(
+                "pods decided timesOut: refused=0 timesOut=1 works=1; connections decided some: all=2 none=0 some=0",
+                DescribePredictions(progress));
+        }
+
+        public sealed class Data() : StoredData("release-6691f739", "--Workshop:Team=team-1");
     }
 }
