@@ -9,6 +9,18 @@ namespace DemoApp.EndToEnd.Scenes;
 [Collection(typeof(SceneDefinition))]
 public sealed class ConsoleCallsTests(SceneFixture scenes)
 {
+    private const string PlansNeedAConfirmation = """
+        () => {
+          const { fetch } = window;
+          window.fetch = async (url, options) => {
+            if (!url.includes("validateOnly")) return fetch(url, options);
+            const refused = { allowed: false, confirm: "demo-clustera", risk: "Its pods are deleted." };
+            const plan = JSON.parse(options.body).confirm ? { allowed: true } : refused;
+            return { ok: true, status: 200, text: async () => JSON.stringify(plan) };
+          };
+        }
+        """;
+
     [Fact]
     public async Task TabApps_PollsEveryTwoSeconds_OnlyWhileItIsInView()
     {
@@ -147,16 +159,7 @@ public sealed class ConsoleCallsTests(SceneFixture scenes)
     public async Task Talk_ThatNeedsAConfirmation_AsksOnlyAfterAPress_AndStartsWithTheName()
     {
         await using var console = await scenes.OpenAsync("console/start");
-        await console.Page.EvaluateAsync("""
-            () => {
-              const { fetch } = window;
-              window.fetch = async (url, options) => {
-                if (!url.includes("validateOnly")) return fetch(url, options);
-                const plan = JSON.parse(options.body).confirm ? { allowed: true } : { allowed: false, confirm: "demo-clustera" };
-                return { ok: true, status: 200, text: async () => JSON.stringify(plan) };
-              };
-            }
-            """);
+        await console.Page.EvaluateAsync(PlansNeedAConfirmation);
         var name = console.Page.Locator("#guard-story");
         await name.DispatchEventAsync("input");
         await console.AdvanceAsync(seconds: 1);
@@ -170,6 +173,23 @@ public sealed class ConsoleCallsTests(SceneFixture scenes)
         await console.AdvanceAsync(seconds: 1);
 
         Assert.Contains("\"confirm\":\"demo-clustera\"", Assert.Single(console.Commands).Body, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Confirmation_ThatWasAccepted_StaysOnTheScreenWithItsWarning()
+    {
+        await using var console = await scenes.OpenAsync("console/start");
+        await console.Page.EvaluateAsync(PlansNeedAConfirmation);
+        var name = console.Page.Locator("#guard-story");
+        await name.DispatchEventAsync("input");
+        await console.AdvanceAsync(seconds: 1);
+        await console.Button("Start the talk").ClickAsync();
+
+        await name.FillAsync("demo-clustera");
+        await console.AdvanceAsync(seconds: 1);
+
+        var shown = await console.Page.Locator(".guard:visible > :is(p, label)").AllTextContentsAsync();
+        Assert.Equal(["Its pods are deleted.", "Type demo-clustera to confirm"], shown);
     }
 
     [Fact]

@@ -39,6 +39,15 @@ public sealed class OutageStatisticsTests
     }
 
     [Fact]
+    public void Errors_AreUnknownWhileTheDatabaseIsDown_AndZeroOnlyOnceItHasCountedNone()
+    {
+        var during = ApplicationStatus.Lost(Seen([], "name=cart age=60", at: 0), Outage with { EndedAt = null }, At(10));
+        var after = Seen(during, "name=cart age=20", at: 80, Outage, "answering_ms:20000\r\n");
+
+        Assert.Equal((null, 0), (during[0].Outage!.Errors, after[0].Outage!.Errors));
+    }
+
+    [Fact]
     public void Application_ThatHasNotReconnected_IsAffectedByTheNextOutage()
     {
         var gone = ApplicationStatus.Lost(Seen([], "name=cart age=60", at: 0), Outage with { EndedAt = null }, At(10));
