@@ -27,6 +27,7 @@ using DemoApp.Platform.Assets;
 using DemoApp.Platform.Draining;
 using DemoApp.Platform.Edge;
 using DemoApp.Platform.Errors;
+using DemoApp.Platform.Files;
 using DemoApp.Platform.Loopback;
 using DemoApp.Redis;
 
@@ -34,34 +35,17 @@ using DemoApp.Redis;
 // core, the shop's requests and the replies of the test's proxy would wait for it.
 ThreadPool.SetMinThreads(Environment.ProcessorCount + 4, Environment.ProcessorCount);
 
-return await StartupErrors.ReportAsync(() => CommandLine.RunAsync(args, SettingCatalog.All, ServeAsync, AppTestHost.RunAsync));
-
-static Task ServeAsync(StartOptions start)
+var commandLine = new CommandLine(AppFolders.Find(AppContext.BaseDirectory), SettingCatalog.All)
 {
-    if (start.TeamsFile is { } teamsFile)
-    {
-        return BoardHost.RunAsync(start, teamsFile);
-    }
-    if (start.IsCheck)
-    {
-        return CheckHost.RunAsync(start, options => Build(options));
-    }
-    return NewLabLoop.RunAsync(start, ServeOnceAsync);
-}
+    Demo = start => DemoHost.RunAsync(start, BuildInLoop),
+    Test = AppTestHost.RunAsync,
+    Check = start => CheckHost.RunAsync(start, options => Build(options)),
+    Drill = (start, drill) => DrillHost.RunAsync(start, drill, BuildInLoop),
+    Board = BoardHost.RunAsync,
+};
+return await StartupErrors.ReportAsync(() => commandLine.RunAsync(args, Console.Out, Console.Error));
 
-static Task ServeOnceAsync(StartOptions start, NewLabLoop loop)
-{
-    if (start.Drill is { } drill)
-    {
-        return DrillHost.RunAsync(start, drill, options => Build(options, loop: loop));
-    }
-
-    var app = Build(start, loop: loop);
-    DrillHost.AnnounceWhenStarted(app, start);
-    StartupSequence.RunWhenStarted(app, start);
-    BrokenClusters.PrintWhenStopping(app);
-    return app.RunToExitAsync(() => app.RunAsync());
-}
+static WebApplication BuildInLoop(StartOptions start, NewLabLoop loop) => Build(start, loop: loop);
 
 internal partial class Program
 {
@@ -94,7 +78,7 @@ internal partial class Program
         builder.Services.AddDrain(builder.Configuration);
         builder.Services.AddHosting();
         builder.AddTelemetry();
-        builder.ValidateSettings(willListen: !start.IsCheck, isRoom: start.Room);
+        builder.ValidateSettings(start.WillListen, start.Room);
         builder.AddLabIfNeeded(target, loop ?? new());
         configure?.Invoke(builder);
 

@@ -7,8 +7,8 @@ using Microsoft.Extensions.Logging;
 namespace DemoApp.Lab.Hosting;
 
 /// <summary>
-/// Stops the program with exit code 1 when the lab cannot run. The host would exit with 0 after a background service has thrown
-/// (dotnet/runtime#67146).
+/// Stops the host when the lab cannot run, and keeps the reason for the program's exit code. A host ends as if all were well after a
+/// background service has thrown (dotnet/runtime#67146).
 /// </summary>
 public sealed partial class LabFailure
 {
@@ -28,7 +28,6 @@ public sealed partial class LabFailure
             error is DatabaseStartException or PortTakenException or IOException or HttpRequestException or HttpOperationException;
         LogFailed(logger, problem, isExpected ? null : error);
         Reason ??= problem;
-        Environment.ExitCode = 1;
         lifetime.StopApplication();
     }
 

@@ -6,30 +6,56 @@ using DemoApp.Platform.Targets;
 namespace DemoApp.Cli;
 
 /// <summary><c>demoapp manifests</c> writes the Kubernetes manifests to a folder, and with <c>--teams</c> a lab for each team.</summary>
-internal sealed class ManifestsCommand : Command
+internal sealed class ManifestsCommand : CliCommand
 {
-    public const string CommandName = "manifests";
+    private const string OnlyOneFolder = "manifests takes one folder and no settings. See demoapp help manifests.";
 
-    /// <param name="force">Belongs to the root command, because it may also come before the command's name. So do the team flags.</param>
-    /// <param name="hasSettings">Whether the command line has settings, which this command does not take.</param>
-    public ManifestsCommand(Option<bool> force, TeamFlags teams, Func<bool> hasSettings)
-        : base(CommandName)
+    private readonly Argument<string[]> folders = new("DIR") { Description = "the folder to write to (default: k8s)" };
+    private readonly Option<bool> overwrite =
+        new("--force") { Description = "overwrites files that you have changed", Arity = ArgumentArity.Zero };
+    private readonly TeamFlags teams = new();
+
+    public ManifestsCommand()
+        : base("manifests", "manifests [DIR]", "writes the Kubernetes manifests to a folder")
     {
-        var folders = new Argument<string[]>("DIR");
-        Arguments.Add(folders);
-        SetAction(result =>
-        {
-            var named = result.GetValue(folders) ?? [];
-            if (named.Length > 1 || hasSettings())
-            {
-                return result.Fail($"{CommandName} takes one folder and no settings. See demoapp help {CommandName}.");
-            }
+        Add(folders);
+        Array.ForEach([overwrite, .. teams.Options], Add);
+        SetAction(Run);
+    }
 
-            List<string> errors = [];
-            var plan = teams.Read(result, errors);
-            var folder = named.FirstOrDefault() ?? (plan is null ? "k8s" : "workshop");
-            return errors.Count > 0 ? result.Fail(errors) : Write(result, folder, plan, result.GetValue(force));
-        });
+    public override string HelpText => $"""
+        Usage: demoapp manifests [DIR] [--force]
+               demoapp manifests [DIR] --teams N --image IMAGE [--gateway G --domain D]
+
+        Writes DemoApp's Kubernetes manifests to a folder: overlays that deploy DemoApp,
+        and network faults to try with kubectl apply. It changes no cluster.
+
+        {Help.List(folders, overwrite)}
+
+        For a workshop, it writes a lab and a passcode for each team, and cards to
+        print. DIR is then "workshop" by default. Teams keep their passcodes.
+
+        {Help.List(teams.Options)}
+
+        Examples
+          demoapp manifests deploy
+          demoapp manifests --teams 10 --image registry.example/demoapp:v1
+        """;
+
+    public override string DescribeUnsupported(string option) => OnlyOneFolder;
+
+    private int Run(ParseResult result)
+    {
+        var named = result.GetValue(folders) ?? [];
+        if (named.Length > 1)
+        {
+            return result.Fail(OnlyOneFolder);
+        }
+
+        List<string> errors = [];
+        var plan = teams.Read(result, errors);
+        var folder = named.FirstOrDefault() ?? (plan is null ? "k8s" : "workshop");
+        return errors.Count > 0 ? result.Fail(errors) : Write(result, folder, plan, result.GetValue(overwrite));
     }
 
     private static int Write(ParseResult result, string folder, WorkshopPlan? plan, bool force)

@@ -7,7 +7,6 @@ namespace DemoApp.Cli;
 /// <summary>Builds the text of <c>demoapp help settings</c> from the tables of docs/settings.md.</summary>
 internal static partial class SettingsHelp
 {
-    private const int Width = 80;
     private const string Indent = "      ";
 
     public static string GetText(AppFolders folders)
@@ -51,13 +50,9 @@ internal static partial class SettingsHelp
 
     private static void AppendWrapped(StringBuilder text, string paragraph)
     {
-        var room = Width - Indent.Length;
-        while (paragraph.Length > 0)
+        foreach (var line in Help.Wrap(Indent, paragraph, Help.Width))
         {
-            var lastSpace = paragraph.Length > room ? paragraph.LastIndexOf(' ', room) : -1;
-            var end = lastSpace > 0 ? lastSpace : paragraph.Length;
-            text.Append(Indent).Append(paragraph[..end]).Append('\n');
-            paragraph = paragraph[end..].TrimStart();
+            text.Append(line).Append('\n');
         }
     }
 

@@ -18,6 +18,10 @@ internal static partial class TestArguments
 {
     private static readonly TimeSpan MaxDuration = TimeSpan.FromHours(1);
 
+    public static string Text(ArgumentResult result) => result.Tokens[0].Value;
+
+    public static string[] Texts(ArgumentResult result) => [.. result.Tokens.Select(token => token.Value)];
+
     public static string[] ParseUrls(ArgumentResult result)
     {
         List<string> urls = [];
@@ -109,23 +113,22 @@ internal static partial class TestArguments
         return MasterName().IsMatch(text) ? text : Refuse<string>(result, text, "letters, digits, dots, hyphens and underscores");
     }
 
-    public static int? ParsePort(ArgumentResult result)
+    public static int ParsePort(ArgumentResult result)
     {
         if (int.TryParse(Text(result), out var port) && port is > 0 and <= IPEndPoint.MaxPort)
         {
             return port;
         }
-        return Refuse<int?>(result, Text(result), "a number from 1 to 65535");
+        return Refuse<int>(result, Text(result), "a number from 1 to 65535");
     }
 
-    public static TimeSpan? ParseDuration(ArgumentResult result)
+    public static TimeSpan ParseDuration(ArgumentResult result)
     {
-        var duration = DurationText.Parse(Text(result));
-        if (duration > TimeSpan.Zero && duration <= MaxDuration)
+        if (DurationText.Parse(Text(result)) is { } duration && duration > TimeSpan.Zero && duration <= MaxDuration)
         {
             return duration;
         }
-        return Refuse<TimeSpan?>(result, Text(result), "a time with a unit, such as 500ms or 2s, up to 1h");
+        return Refuse<TimeSpan>(result, Text(result), "a time with a unit, such as 500ms or 2s, up to 1h");
     }
 
     /// <summary>Accepts only the dotted form. IPAddress also parses a single number, which here is more likely a port.</summary>
@@ -197,8 +200,6 @@ internal static partial class TestArguments
         refusal ??= "is no Redis URL. Use redis[s]://[USER:PASSWORD@]HOST:PORT[/DATABASE], and percent-encode the password.";
         return $"--redis {refusal}";
     }
-
-    private static string Text(ArgumentResult result) => result.Tokens[0].Value;
 
     private static T? UseFile<T>(ArgumentResult result, string file, Func<string, T> use, string allowed)
     {

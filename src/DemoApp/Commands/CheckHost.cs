@@ -31,7 +31,8 @@ internal static class CheckHost
         typeof(DiagnosisService),
     ];
 
-    public static async Task RunAsync(StartOptions start, Func<StartOptions, WebApplication> build)
+    /// <returns>The exit code.</returns>
+    public static async Task<int> RunAsync(StartOptions start, Func<StartOptions, WebApplication> build)
     {
         SetupReport report;
         Target? target = null;
@@ -43,8 +44,7 @@ internal static class CheckHost
         catch (NothingToCheckException e)
         {
             Console.WriteLine(e.Message);
-            Environment.ExitCode = 1;
-            return;
+            return 1;
         }
         catch (TimeoutException)
         {
@@ -53,10 +53,16 @@ internal static class CheckHost
         }
 
         Console.WriteLine(Format(report));
-        Environment.ExitCode = report.Ok ? 0 : 1;
+        return report.Ok ? 0 : 1;
 
         WebApplication Build(StartOptions options)
         {
+            // Building the application would already prepare the lab's data folder.
+            if (WebApplication.CreateBuilder(options.ToHostOptions()).AddSettings(options).IsLab)
+            {
+                throw new NothingToCheckException();
+            }
+
             var app = build(options);
             target = app.Services.GetRequiredService<Target>();
             return app;
@@ -68,7 +74,8 @@ internal static class CheckHost
     {
         try
         {
-            await using var app = build(start with { Settings = ["--Logging:Console:LogLevel:Default=None", .. start.Settings] });
+            string[] settings = ["--Logging:Console:LogLevel:Default=None", .. start.Settings];
+            await using var app = build(start with { Settings = settings, WillListen = false });
             var report = await ObserveAsync(app.Services, onChecked);
             return new([.. report.Checks, .. FindIgnored(app.Configuration)]);
         }
@@ -143,4 +150,7 @@ internal static class CheckHost
         var awaitsRec = state.Clusters.Any(cluster => cluster is { Connected: true, Rec: null, OtherRecs: null });
         return state.Names.All(state.Answers) && !awaitsRec;
     }
+
+    private sealed class NothingToCheckException()
+        : Exception("demoapp check needs --context NAME for each of your clusters, or --redis URL. The lab needs no check.");
 }

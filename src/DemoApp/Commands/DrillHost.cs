@@ -1,6 +1,7 @@
 using DemoApp.Cli;
 using DemoApp.Composition;
 using DemoApp.Features.Drill;
+using DemoApp.Features.LabAdmin.NewLab;
 using DemoApp.Features.Monitoring.Probes;
 using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Kinds;
@@ -25,30 +26,27 @@ internal sealed class DrillHost(
 
     private static readonly OperationCaller Caller = new("demoapp drill");
 
-    public static async Task RunAsync(StartOptions start, DrillOptions options, Func<StartOptions, WebApplication> build)
+    /// <returns>The exit code.</returns>
+    public static async Task<int> RunAsync(StartOptions start, DrillOptions options, Func<StartOptions, NewLabLoop, WebApplication> build)
     {
         var builder = WebApplication.CreateBuilder(start.ToHostOptions());
         builder.AddSettings(start);
         var refusal = Target.IsNamedIn(builder.Configuration) ? Incidents.LabOnly : Incidents.WhyUnknown(options.Incident);
         if (refusal is not null)
         {
-            await FailAsync(refusal);
-            return;
+            return Fail(refusal);
         }
         var labFolder = LabFolder.Of(builder.Configuration, builder.Environment.ContentRootPath);
         if (options.List)
         {
-            await ListAsync(labFolder);
-            return;
+            return List(labFolder);
         }
         if (LabFolder.IsInUse(labFolder))
         {
-            await FailAsync($"DemoApp is already running, with its data in {labFolder}. Sign in to its console, and open /drill there.");
-            return;
+            return Fail($"DemoApp is already running, with its data in {labFolder}. Sign in to its console, and open /drill there.");
         }
 
-        var app = build(start);
-        await app.RunToExitAsync(() => ServeAsync(app, start, options));
+        return await DemoHost.RunAsync(start, build, serveFirst: app => ServeAsync(app, start, options));
     }
 
     /// <summary>Reports the drills of a plain start in the terminal, whether they are resumed or new.</summary>
@@ -58,20 +56,22 @@ internal sealed class DrillHost(
             () => ActivatorUtilities.CreateInstance<DrillHost>(app.Services).AnnounceAsync(StartBanner.Create(app, start).Address),
             app.Lifetime.ApplicationStopping));
 
-    private static Task ListAsync(string labFolder)
+    private static int List(string labFolder)
     {
         var stored = new DrillStore(labFolder, NullLogger.Instance);
         if (stored.Problem is { } problem)
         {
-            return FailAsync(problem);
+            return Fail(problem);
         }
-        return Console.Out.WriteLineAsync(DrillText.List(stored.Best));
+        Console.WriteLine(DrillText.List(stored.Best));
+        return 0;
     }
 
-    private static async Task ServeAsync(WebApplication app, StartOptions start, DrillOptions options)
+    private static async Task<int> ServeAsync(WebApplication app, StartOptions start, DrillOptions options)
     {
         await app.StartAsync();
         var stopping = app.Lifetime.ApplicationStopping;
+        var exitCode = 0;
         try
         {
             await ShopWarmUp.RunAsync(app);
@@ -81,7 +81,7 @@ internal sealed class DrillHost(
         }
         catch (OperationRefusedException e)
         {
-            await FailAsync(e.Message);
+            exitCode = Fail(e.Message);
             app.Lifetime.StopApplication();
         }
         catch (OperationCanceledException) when (stopping.IsCancellationRequested)
@@ -90,12 +90,14 @@ internal sealed class DrillHost(
         }
 
         await app.WaitForShutdownAsync();
+        return exitCode;
     }
 
-    private static Task FailAsync(string message)
+    /// <returns>The exit code 1.</returns>
+    private static int Fail(string message)
     {
-        Environment.ExitCode = 1;
-        return Console.Error.WriteLineAsync(QuotedText.Unwrap(message));
+        Console.Error.WriteLine(QuotedText.Unwrap(message));
+        return 1;
     }
 
     private async Task FollowAsync(int? incident, StartBanner banner, CancellationToken ct)

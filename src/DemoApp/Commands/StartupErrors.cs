@@ -17,11 +17,6 @@ internal static class StartupErrors
         {
             return await run();
         }
-        catch (OperationCanceledException)
-        {
-            // The host was stopped before it listened: by Ctrl-C, or by a lab that cannot start and has set the exit code.
-            return Environment.ExitCode;
-        }
         catch (Exception e) when (Describe(e) is { } lines)
         {
             await Console.Error.WriteLineAsync(QuotedText.Unwrap(string.Join(Environment.NewLine, lines)));
@@ -43,12 +38,18 @@ internal static class StartupErrors
     };
 
     /// <summary>Runs and disposes the application. If the lab has stopped it, the reason follows the log as the last line.</summary>
-    public static async Task RunToExitAsync(this WebApplication app, Func<Task> run)
+    /// <returns>The exit code of <paramref name="run"/>, or 1 if the lab has failed.</returns>
+    public static async Task<int> RunToExitAsync(this WebApplication app, Func<Task<int>> run)
     {
         var failure = app.Services.GetService<LabFailure>();
+        var exitCode = 0;
         try
         {
-            await run();
+            exitCode = await run();
+        }
+        catch (OperationCanceledException)
+        {
+            // The host was stopped before it listened: by Ctrl-C, for a new lab, or by a lab that cannot start.
         }
         finally
         {
@@ -56,7 +57,9 @@ internal static class StartupErrors
             if (failure?.Reason is { } reason)
             {
                 await Console.Error.WriteLineAsync($"DemoApp has stopped, because its lab cannot run: {reason.ReplaceLineEndings(" ")}");
+                exitCode = 1;
             }
         }
+        return exitCode;
     }
 }

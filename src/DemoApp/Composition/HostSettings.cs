@@ -20,7 +20,6 @@ internal static class HostSettings
 
     /// <returns>What DemoApp is to run on.</returns>
     /// <exception cref="OptionsValidationException">A setting is unknown, or those of the target are invalid.</exception>
-    /// <exception cref="NothingToCheckException">The command is <c>check</c>, and no target is named.</exception>
     public static Target AddSettings(this WebApplicationBuilder builder, StartOptions start)
     {
         // By default only the Development environment finds the assets of a program that is built but not published.
@@ -30,10 +29,6 @@ internal static class HostSettings
         builder.Configuration.TrimLineBreaks();
         builder.Configuration.CompletePaths(start.Folders).ForEach(note => builder.Services.AddSingleton(note));
         var target = builder.Configuration.FindTarget();
-        if (start.IsCheck && target.IsLab)
-        {
-            throw new NothingToCheckException();
-        }
         builder.Services.AddSingleton(target);
         builder.Configuration.UseDefaultUrl();
         if (start.Room)

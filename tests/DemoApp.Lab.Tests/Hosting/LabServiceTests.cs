@@ -181,10 +181,8 @@ public sealed class LabServiceTests : IDisposable
         builder.AddLab();
         using var host = builder.Build();
         var failure = host.Services.GetRequiredService<LabFailure>();
-        var code = Environment.ExitCode;
 
         await host.RunAsync(Ct).WaitAsync(Until.Timeout, Ct);
-        Environment.ExitCode = code;
 
         Assert.Equal("a defect", failure.Reason);
         Assert.NotEmpty(log.With($"Lab: a defect {typeof(InvalidOperationException)}"));

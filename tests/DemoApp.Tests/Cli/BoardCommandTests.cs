@@ -20,9 +20,9 @@ public sealed class BoardCommandTests : IDisposable
         List<string> errors = [];
         Assert.Equal(
             ["team-1 https://team-1.lab.example/", "team-2 https://team-2.lab.example/"],
-            TeamList.Read(run.Start!.TeamsFile!, errors).Select(team => $"{team.Name} {team.GetRoot()}"));
+            TeamList.Read(run.TeamsFile!, errors).Select(team => $"{team.Name} {team.GetRoot()}"));
         Assert.Empty(errors);
-        Assert.Equal(["--Urls=http://localhost:8099"], run.Start.Settings);
+        Assert.Equal(["--Urls=http://localhost:8099"], run.Start!.Settings);
     }
 
     [Theory]
@@ -32,7 +32,7 @@ public sealed class BoardCommandTests : IDisposable
     {
         var file = Path.Combine(folder, name);
 
-        Assert.Equal(file, (await CommandRun.RunAsync("board", file)).Start!.TeamsFile);
+        Assert.Equal(file, (await CommandRun.RunAsync("board", file)).TeamsFile);
     }
 
     [Fact]

@@ -1,27 +1,47 @@
 using DemoApp.Cli;
 using DemoApp.Composition;
+using DemoApp.Platform.Files;
 using DemoApp.Tester;
 
 namespace DemoApp.Tests.Cli;
 
 /// <summary>The outcome of a command line.</summary>
-/// <param name="Start">What the demo would be started with; null if it is not started.</param>
-internal sealed record CommandRun(int ExitCode, string Output, string[] Errors, StartOptions? Start, AppTestOptions? Test)
+internal sealed record CommandRun(int ExitCode, string Output, string[] Errors)
 {
-    public static async Task<CommandRun> RunAsync(params string[] args)
+    /// <summary>The handler that was called, such as <c>Check</c>. Null if none was.</summary>
+    public string? Handler { get; private init; }
+
+    public StartOptions? Start { get; private init; }
+
+    public AppTestOptions? Test { get; private init; }
+
+    public DrillOptions? Drill { get; private init; }
+
+    public string? TeamsFile { get; private init; }
+
+    public static Task<CommandRun> RunAsync(params string[] args) => RunAsync(AppFolders.Find(AppContext.BaseDirectory), args);
+
+    /// <param name="handlersExitCode">What each handler returns.</param>
+    public static async Task<CommandRun> RunAsync(AppFolders folders, string[] args, int handlersExitCode = 0)
     {
         using StringWriter output = new(), error = new();
-        StartOptions? start = null;
-        AppTestOptions? test = null;
-        var code = await CommandLine.RunAsync(
-            args, SettingCatalog.All, options => Task.FromResult(start = options), TestAsync, output, error);
-        var errors = error.ToString().Split(Environment.NewLine, StringSplitOptions.RemoveEmptyEntries);
-        return new(code, output.ToString(), errors, start, test);
-
-        Task<int> TestAsync(AppTestOptions options)
+        var run = new CommandRun(0, "", []);
+        var commandLine = new CommandLine(folders, SettingCatalog.All)
         {
-            test = options;
-            return Task.FromResult(0);
+            Demo = start => RecordAsync(run with { Handler = "Demo", Start = start }),
+            Test = test => RecordAsync(run with { Handler = "Test", Test = test }),
+            Check = start => RecordAsync(run with { Handler = "Check", Start = start }),
+            Drill = (start, drill) => RecordAsync(run with { Handler = "Drill", Start = start, Drill = drill }),
+            Board = (start, file) => RecordAsync(run with { Handler = "Board", Start = start, TeamsFile = file }),
+        };
+        var code = await commandLine.RunAsync(args, output, error);
+        var errors = error.ToString().Split(Environment.NewLine, StringSplitOptions.RemoveEmptyEntries);
+        return run with { ExitCode = code, Output = output.ToString(), Errors = errors };
+
+        Task<int> RecordAsync(CommandRun called)
+        {
+            run = called;
+            return Task.FromResult(handlersExitCode);
         }
     }
 }

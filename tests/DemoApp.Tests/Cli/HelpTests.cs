@@ -1,4 +1,3 @@
-using DemoApp.Cli;
 using DemoApp.Composition;
 using DemoApp.Platform.Files;
 using Xunit;
@@ -10,9 +9,9 @@ public sealed class HelpTests
     private static readonly AppFolders Installed = new("/opt/demoapp", IsCheckout: false, "/home/anna/DemoApp");
 
     [Fact]
-    public void Settings_AreAllNamed_WithDefaultAndRange_AndWithoutMarkdown()
+    public async Task Settings_AreAllNamed_WithDefaultAndRange_AndWithoutMarkdown()
     {
-        var help = Help.GetText("settings", Installed);
+        var help = await GetHelpAsync("settings");
 
         Assert.All(SettingCatalog.All, setting => Assert.Contains($"\n  {setting.Name}\n", help, StringComparison.Ordinal));
         Assert.Matches(@"  Lab:Clusters\n {6}\S.*\n {6}Default: 2\. Allowed: 2 to 8\n", help);
@@ -20,14 +19,14 @@ public sealed class HelpTests
     }
 
     [Theory]
-    [InlineData(null)]
+    [InlineData("")]
     [InlineData("drill")]
     [InlineData("check")]
     [InlineData("manifests")]
     [InlineData("board")]
-    public void Help_FitsOneScreen(string? topic)
+    public async Task Help_FitsOneScreen(string topic)
     {
-        var lines = Help.GetText(topic, Installed).ReplaceLineEndings("\n").Split('\n');
+        var lines = (await GetHelpAsync(topic)).TrimEnd().ReplaceLineEndings("\n").Split('\n');
 
         Assert.InRange(lines.Length, 1, 24);
         Assert.All(lines, line => Assert.InRange(line.Length, 0, 80));
@@ -51,6 +50,7 @@ public sealed class HelpTests
             Assert.Contains($"demoapp {command} ", run.Output, StringComparison.Ordinal);
         });
         Assert.Equal(byCommand.Output, byFlag.Output);
+        Assert.Equal(byCommand.Output, (await CommandRun.RunAsync("-h", command)).Output);
         Assert.NotEqual(overview.Output, byFlag.Output);
     }
 
@@ -59,6 +59,8 @@ public sealed class HelpTests
         Assert.Contains("Testdb:Deadline", (await CommandRun.RunAsync("help", "settings")).Output, StringComparison.Ordinal);
 
     [Fact]
-    public void Overview_NamesTheApiAndTheDataFolder() =>
-        Assert.Matches($"(?s)/swagger.*Data is kept in {Installed.Data}", Help.GetText(null, Installed));
+    public async Task Overview_NamesTheApiAndTheDataFolder() =>
+        Assert.Matches($"(?s)/swagger.*Data is kept in {Installed.Data}", await GetHelpAsync(""));
+
+    private static async Task<string> GetHelpAsync(string topic) => (await CommandRun.RunAsync(Installed, ["help", topic])).Output;
 }

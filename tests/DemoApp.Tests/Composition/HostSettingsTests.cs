@@ -3,7 +3,6 @@ using DemoApp.Composition;
 using DemoApp.Features.Shop;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
-using DemoApp.Tests.Cli;
 using DemoApp.Tests.Running;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
@@ -51,17 +50,5 @@ public sealed class HostSettingsTests
         await program.InitializeAsync();
 
         Assert.Equal("two words ", program.Services.GetRequiredService<TestdbOptions>().Sites[0].Access.Read().Password);
-    }
-
-    [Theory]
-    [InlineData("check --redis 127.0.0.1:1", false)]
-    [InlineData("check", true)]
-    public async Task Check_NeedsATargetOtherThanTheLab(string line, bool isRefused)
-    {
-        var start = (await CommandRun.RunAsync(line.Split(' '))).Start!;
-
-        var error = Record.Exception(() => WebApplication.CreateBuilder(start.ToHostOptions()).AddSettings(start));
-
-        Assert.Equal(isRefused ? typeof(NothingToCheckException) : null, error?.GetType());
     }
 }

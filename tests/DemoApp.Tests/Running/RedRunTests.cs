@@ -49,7 +49,7 @@ public sealed class RedRunTests
     [CiTier]
     public async Task Program_WhoseLabFailsDuringTheStart_NamesTheReason()
     {
-        var (folder, code) = (Directory.CreateTempSubdirectory("demoapp-start-"), Environment.ExitCode);
+        var folder = Directory.CreateTempSubdirectory("demoapp-start-");
         var kubeconfig = Path.Combine(folder.FullName, "given");
         await File.WriteAllTextAsync(kubeconfig, $$$"""
             current-context: a
@@ -63,9 +63,8 @@ public sealed class RedRunTests
         {
             var error = await Assert.ThrowsAsync<InvalidOperationException>(async () => await program.InitializeAsync());
 
-            Assert.Contains("Its lab could not run: ", error.Message, StringComparison.Ordinal);
+            Assert.Contains("The program ended with 1. Its lab could not run: ", error.Message, StringComparison.Ordinal);
         }
-        Environment.ExitCode = code;
         folder.Delete(recursive: true);
     }
 }

@@ -11,13 +11,15 @@ internal sealed partial class TeamFlags
     private const string DnsLabel = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?";
     private const string DnsName = $@"{DnsLabel}(\.{DnsLabel})*";
 
-    private readonly Option<string[]> teams = Create("--teams", "10");
-    private readonly Option<string[]> image = Create("--image", "registry.example/demoapp:v1");
-    private readonly Option<string[]> gateway = Create("--gateway", "NAMESPACE/NAME");
-    private readonly Option<string[]> domain = Create("--domain", "workshop.example");
-    private readonly Option<string[]> component = Create("--component", "gke");
+    private readonly Flag teams = new("--teams", "N", "how many; each gets a namespace demoapp-team-N") { Example = "10" };
+    private readonly Flag image =
+        new("--image", "IMAGE", "DemoApp's image, where the cluster can pull it") { Example = "registry.example/demoapp:v1" };
+    private readonly Flag gateway = new("--gateway", "NAMESPACE/NAME", "a Gateway with HTTPS; without it, teams port-forward");
+    private readonly Flag domain = new("--domain", "DOMAIN", "each team gets https://team-N.DOMAIN") { Example = "workshop.example" };
+    private readonly Flag component =
+        new("--component", "NAME", "adds a component such as gke to each lab; repeatable") { Example = "gke" };
 
-    public Option<string[]>[] Options => [teams, image, gateway, domain, component];
+    public Option[] Options => [teams, image, gateway, domain, component];
 
     /// <returns>Null without <c>--teams</c>, and after an error.</returns>
     public WorkshopPlan? Read(ParseResult result, List<string> errors)
@@ -27,9 +29,9 @@ internal sealed partial class TeamFlags
         Require(domain, neededBy: [gateway]);
         Require(gateway, neededBy: [domain]);
         var count = ReadValue(teams, text => ParseCount(text) is >= 1 and <= MaxTeams, $"a number from 1 to {MaxTeams}");
-        var imageName = ReadValue(image, ImagePattern().IsMatch, $"an image such as {image.HelpName}");
+        var imageName = ReadValue(image, ImagePattern().IsMatch, $"an image such as {image.Example}");
         var gatewayName = ReadValue(gateway, GatewayPattern().IsMatch, "the Gateway's NAMESPACE/NAME, from kubectl get gateway -A");
-        var domainName = ReadValue(domain, DomainPattern().IsMatch, $"a domain in lower case, such as {domain.HelpName}");
+        var domainName = ReadValue(domain, DomainPattern().IsMatch, $"a domain in lower case, such as {domain.Example}");
         var components = result.GetValue(component) ?? [];
         errors.AddRange(TeamComponents.FindErrors(components, hasGateway: gatewayName is not null));
         if (errors.Count > 0 || count is null)
@@ -40,15 +42,15 @@ internal sealed partial class TeamFlags
         var route = gatewayName?.Split('/') is [var space, var name] ? new TeamGateway(space, name, domainName!) : null;
         return new(ParseCount(count), imageName!, route, TeamComponents.Choose(components, hasGateway: route is not null));
 
-        void Require(Option<string[]> needed, Option<string[]>[] neededBy)
+        void Require(Flag needed, Flag[] neededBy)
         {
             if (result.GetResult(needed) is null && Array.Find(neededBy, flag => result.GetResult(flag) is not null) is { } given)
             {
-                errors.Add($"{given.Name} needs {needed.Name}. Add {needed.Name} {needed.HelpName}.");
+                errors.Add($"{given.Name} needs {needed.Name}. Add {needed.Name} {needed.Example}.");
             }
         }
 
-        string? ReadValue(Option<string[]> flag, Func<string, bool> isValid, string expected)
+        string? ReadValue(Flag flag, Func<string, bool> isValid, string expected)
         {
             var values = result.GetValue(flag) ?? [];
             if (values.Length > 1)
@@ -62,8 +64,6 @@ internal sealed partial class TeamFlags
             return values.FirstOrDefault();
         }
     }
-
-    private static Option<string[]> Create(string name, string example) => new(name) { HelpName = example, Recursive = true };
 
     private static int ParseCount(string text) => int.TryParse(text, CultureInfo.InvariantCulture, out var count) ? count : 0;
 

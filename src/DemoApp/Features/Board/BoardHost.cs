@@ -19,14 +19,24 @@ internal static class BoardHost
     /// <summary>What <c>--port</c> and <c>--context</c> stand for, and the file of that context.</summary>
     private static readonly string[] Settings = ["Urls", ContextSetting, "Clusters:0:Discover", KubeconfigSetting];
 
+    /// <returns>The exit code 0.</returns>
     /// <exception cref="OptionsValidationException">The file or a setting is wrong.</exception>
-    public static async Task RunAsync(StartOptions start, string teamsFile)
+    public static async Task<int> RunAsync(StartOptions start, string teamsFile)
     {
         List<string> errors = [];
         var teams = TeamList.Read(teamsFile, errors);
         ThrowIfAny(errors);
         await using var app = Build(start, teams, TimeProvider.System);
-        await app.StartAsync();
+        try
+        {
+            await app.StartAsync();
+        }
+        catch (OperationCanceledException)
+        {
+            // Ctrl-C came before the board listened.
+            return 0;
+        }
+
         var address = app.Urls.First();
         System.Console.WriteLine($"""
             The board of {teams.Count} {(teams.Count == 1 ? "team" : "teams")} is running.
@@ -37,6 +47,7 @@ internal static class BoardHost
             Only "Start over" needs the sign-in link. Ctrl-C stops the board, and leaves the labs running.
             """);
         await app.WaitForShutdownAsync();
+        return 0;
     }
 
     /// <exception cref="OptionsValidationException">A setting is not the board's, or the address cannot be used.</exception>
@@ -52,7 +63,7 @@ internal static class BoardHost
         builder.WebHost.UseStaticWebAssets();
         builder.Configuration.UseDefaultUrl();
         var flags = new ConfigurationBuilder().AddCommandLine([.. start.Settings]).Build();
-        ThrowIfAny([.. FindErrors(flags, builder.Configuration, start.Room)]);
+        ThrowIfAny([.. FindErrors(flags, builder.Configuration)]);
 
         builder.WebHost.ConfigureKestrel(options => ServerLimits.Apply(options, isBehindAProxy: false));
         builder.Services.Configure<RouteHandlerOptions>(options => options.ThrowOnBadRequest = true);
@@ -85,12 +96,12 @@ internal static class BoardHost
         }
     }
 
-    private static IEnumerable<string> FindErrors(IConfiguration flags, IConfiguration configuration, bool isRoom)
+    private static IEnumerable<string> FindErrors(IConfiguration flags, IConfiguration configuration)
     {
         var given = flags.AsEnumerable().Where(setting => setting.Value is not null).Select(setting => setting.Key);
-        if (isRoom || given.Except(Settings, StringComparer.OrdinalIgnoreCase).Any())
+        if (given.Except(Settings, StringComparer.OrdinalIgnoreCase).Any())
         {
-            return ["board takes only --port and one --context. See demoapp help board."];
+            return [BoardCommand.OnlyItsFlags];
         }
         if (ListenAddresses.Read(configuration).FirstOrDefault(address => !address.IsLocal) is { } open)
         {

@@ -30,14 +30,24 @@ internal static class OwnSetup
     public static Task<SetupReport> CheckAsync(params string[] args)
     {
         string[] settings = ["--applicationName=DemoApp", .. ToSettings(args)];
-        var start = new StartOptions(AppFolders.Find(Repository.Root), settings, Room: false) { IsCheck = true };
+        var start = new StartOptions(AppFolders.Find(Repository.Root), settings, Room: false);
         return Task.Run(() => CheckHost.CheckAsync(start, options => Program.Build(options), _ => { }));
     }
 
     private static IReadOnlyList<string> ToSettings(string[] args)
     {
         IReadOnlyList<string> settings = [];
-        CommandLine.RunAsync(args, SettingCatalog.All, start => Task.FromResult(settings = start.Settings), null!).GetAwaiter().GetResult();
+        var commandLine = new CommandLine(AppFolders.Find(Repository.Root), SettingCatalog.All)
+        {
+            Demo = ReadAsync, Test = null!, Check = null!, Drill = null!, Board = null!,
+        };
+        commandLine.RunAsync(args, Console.Out, Console.Error).GetAwaiter().GetResult();
         return settings;
+
+        Task<int> ReadAsync(StartOptions start)
+        {
+            settings = start.Settings;
+            return Task.FromResult(0);
+        }
     }
 }

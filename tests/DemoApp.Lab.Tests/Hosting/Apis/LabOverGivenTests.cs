@@ -93,9 +93,7 @@ public sealed class LabOverGivenTests
         await lab.StartAsync();
         await lab.A.SeesAsync(State, s => s == "Running");
         var node = await lab.A.KubectlAsync("get node lab-node -o jsonpath={.status.daemonEndpoints}");
-        var code = Environment.ExitCode;
         using var log = await lab.OtherAsync("other");
-        Environment.ExitCode = code;
         Assert.Contains($"is in use by another lab: {Environment.MachineName}:", Assert.Single(log.With("is in use by another lab")), StringComparison.Ordinal);
         Assert.Equal(node, await lab.A.KubectlAsync("get node lab-node -o jsonpath={.status.daemonEndpoints}"));
         await lab.AnswersAsync("PING", "+PONG");

@@ -48,9 +48,7 @@ public sealed class RealOperatorGuardTests
         await lab.B.KubectlAsync("wait --for=condition=Established crd --all");
         await second.CreateAsync(collection, manifest, Ct);
 
-        var code = Environment.ExitCode;
         using var log = await lab.OtherAsync(".lab");
-        Environment.ExitCode = code;
 
         Assert.Single(log.With($"cluster kind-b has {found} in namespace redis"));
         Assert.DoesNotContain((await lab.A.Client.CoreV1.ListNamespaceAsync(cancellationToken: Ct)).Items, ns => ns.Name() == "redis");

@@ -12,8 +12,9 @@ internal sealed class NewLabLoop
     /// <summary>What the previous application has left to the current one. Null in the first.</summary>
     public KeptAccess? Kept { get; private set; }
 
-    /// <param name="serve">Builds an application, runs it until it stops, and disposes it.</param>
-    public static async Task RunAsync(StartOptions start, Func<StartOptions, NewLabLoop, Task> serve)
+    /// <param name="serve">Builds an application, runs it until it stops, disposes it, and returns its exit code.</param>
+    /// <returns>The exit code of the last application.</returns>
+    public static async Task<int> RunAsync(StartOptions start, Func<StartOptions, NewLabLoop, Task<int>> serve)
     {
         var loop = new NewLabLoop();
         // A host that is already stopping swallows these signals, and the program would then start again.
@@ -21,30 +22,18 @@ internal sealed class NewLabLoop
         using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, _ => loop.isSignalled = true);
         using var quit = PosixSignalRegistration.Create(PosixSignal.SIGQUIT, _ => loop.isSignalled = true);
         var options = start;
-        while (await loop.ServeAsync(options, serve) is { } kept)
+        var exitCode = await serve(options, loop);
+        while (!loop.isSignalled && loop.forNext is { } kept)
         {
             System.Console.WriteLine("  Deleting the lab, and starting a new one.");
+            (loop.Kept, loop.forNext) = (kept, null);
             // Lab:Reset would delete the certificates and the sessions again.
-            options = options with { Drill = null, Settings = [.. options.Settings, "--Lab:Reset=false", .. kept.Settings] };
+            options = options with { Settings = [.. options.Settings, "--Lab:Reset=false", .. kept.Settings] };
+            exitCode = await serve(options, loop);
         }
+        return exitCode;
     }
 
     /// <summary>Makes another application follow, once the current one has stopped.</summary>
     public void Continue(KeptAccess kept) => forNext = kept;
-
-    /// <returns>Null if the program ends.</returns>
-    private async Task<KeptAccess?> ServeAsync(StartOptions options, Func<StartOptions, NewLabLoop, Task> serve)
-    {
-        (Kept, forNext) = (forNext, null);
-        try
-        {
-            await serve(options, this);
-        }
-        catch (OperationCanceledException) when (forNext is not null)
-        {
-            // The request came while the host was still starting.
-        }
-
-        return isSignalled ? null : forNext;
-    }
 }

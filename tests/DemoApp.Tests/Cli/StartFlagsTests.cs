@@ -3,7 +3,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Cli;
 
-public sealed class TargetFlagsTests
+public sealed class StartFlagsTests
 {
     [Theory]
     [InlineData("--context a --context=arn:aws:eks:eu:1:cluster/b", "1:Context", "arn:aws:eks:eu:1:cluster/b")]
@@ -16,7 +16,6 @@ public sealed class TargetFlagsTests
         var start = (await CommandRun.RunAsync(line.Split(' '))).Start!;
 
         Assert.Equal(value, new ConfigurationBuilder().AddCommandLine([.. start.Settings]).Build()[$"Clusters:{key}"]);
-        Assert.Equal(line.StartsWith("check", StringComparison.Ordinal), start.IsCheck);
     }
 
     [Theory]
