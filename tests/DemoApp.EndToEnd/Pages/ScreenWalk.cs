@@ -312,9 +312,9 @@ public sealed class ScreenWalk : IAsyncDisposable
         await Filled.ClickAsync();
 
         await RecordActAsync("Fail over", "Press forward", shop: "Serving");
-        await RecordSlideAsync("one-connection", ".slide-legend");
+        await RecordSlideAsync("one-connection", ".connections-phones");
         await RecordSlideAsync("result-connections", "[data-current]");
-        await RecordSlideAsync("hedging", ".slide-legend");
+        await RecordSlideAsync("hedging", ".connections-phones");
         await Filled.ClickAsync();
 
         await RecordActAsync("Repair", "Press forward", shop: "Serving");

@@ -20,4 +20,18 @@ public sealed class StageWindowTests(SceneFixture scenes)
         var code = await stage.Page.Locator("#invitation img").BoundingBoxAsync();
         Assert.InRange(code!.Y, banner!.Y + banner.Height, height);
     }
+
+    [Theory]
+    [InlineData(1024, 768)]
+    [InlineData(1280, 720)]
+    public async Task HedgingSlide_OnASmallProjector_HasItsCodeAndItsDrawing_WithoutScrolling(int width, int height)
+    {
+        await using var stage = await scenes.OpenAsync("stage/talk-hedging");
+
+        await stage.ResizeAsync(new(width, height));
+
+        var drawing = await stage.Page.Locator(".connections").BoundingBoxAsync();
+        Assert.InRange(drawing!.Height, 0.3 * height, height);
+        Assert.Equal(0, await stage.Page.Locator("#slide").EvaluateAsync<int>("slide => slide.scrollHeight - slide.clientHeight"));
+    }
 }

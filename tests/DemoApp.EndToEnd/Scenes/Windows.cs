@@ -27,7 +27,7 @@ internal sealed record Windows(Window[] Ci, Window[] Full)
 
     public static Windows NarrowConsole { get; } = new([HalfALaptop], [.. Console.Full.Where(window => window.Width < ShopColumnWidth)]);
 
-    public static Windows Stage { get; } = new([new(1280, 720)], [new(1920, 1080)]);
+    public static Windows Stage { get; } = new([new(1280, 720)], [new(1920, 1080), new(1024, 768)]);
 
     public static Windows Phone { get; } = new([UprightPhone], [new(320, 568, MayScroll: true), new(844, 390, MayScroll: true)]);
 

@@ -23,6 +23,7 @@ public sealed class ExperimentTableTests
             Defaults = ReadSample(words, prefix: "before."),
             Breaker = words.Contains("breaker") ? new(Requests: 20, Served: 0, P50Ms: 0.2) : null,
             Database = words.Select(word => Enum.TryParse<TestdbStatus>(word, out var status) ? status : (TestdbStatus?)null).Max(),
+            Databases = words.Contains("probed") ? new(Silent: "a", Serving: "b") : null,
             IsCauseHidden = words.Contains("hidden"),
         };
 
@@ -32,13 +33,27 @@ public sealed class ExperimentTableTests
             new("counts", $"{view.Replied} replied, {view.Failed} failed"),
             Field.Lines("headline", view.Headline),
             Field.Lines("explanation", view.Explanation),
-            Field.Lines("code", view.Code.Select(line => $"{(line.IsNew ? '+' : '|')} {line.Text}")),
+            Field.Lines(view.ShowsCode ? "code" : "code, not shown", view.Code.Select(line => $"{(line.IsNew ? '+' : '|')} {line.Text}")),
             Field.Lines("bars", view.Bars.Select(DescribeBar)),
             Field.List("dots", view.Dots.CountBy(dot => dot).Select(alike => $"{alike.Value} {alike.Key}")),
             Field.List("legend", view.Legend.Select(legend => legend.Text)),
+            Field.Lines("drawing", view.Connections is { } drawing ? DescribeDrawing(drawing) : []),
             Field.Lines("conclusion", view.Conclusion),
             Field.Lines("note", view.Note),
         ];
+    }
+
+    private static string?[] DescribeDrawing(ConnectionsView drawing) =>
+    [
+        DescribeGroup("stuck", drawing.Stuck), DescribeGroup("served", drawing.Served), drawing.Hedging, $"Service {drawing.Service}",
+        drawing.Silent is { } silent ? $"silent {silent.Cluster}: {silent.Text}" : null,
+        drawing.Serving is { } serving ? $"serving {serving.Cluster}: {serving.Text}" : null,
+    ];
+
+    private static string? DescribeGroup(string name, PhoneGroup? group)
+    {
+        var dots = group?.Dots.CountBy(dot => dot).Select(alike => $"{alike.Value} {alike.Key}");
+        return group is null ? null : $"{group.Count} {name}: {group.Text} (dots: {Field.Join(dots!)})";
     }
 
     private static string DescribeBar(WaitBar bar) => Field.Join(bar.Label, $"{bar.Outcome}", bar.Wait, Field.If(bar.IsCurrent, "current"));

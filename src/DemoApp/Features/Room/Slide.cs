@@ -19,14 +19,14 @@ internal closed record Slide(string Id, string Name, Act Before)
     [
         new QuestionSlide("ask-pods", "the first question", Act.Break, Question.Pods),
         new ResultSlide("result-pods", "the first result", Act.Federate, Question.Pods),
-        new ExperimentSlide("defaults", "the library's defaults", Act.Federate, "Your request, with the library's defaults")
+        new ExperimentSlide("defaults", "the library's defaults", Act.Federate, "A test call with the library's defaults")
         {
             When = IsDatabaseDown,
             Service = TestdbRoute.Own,
             Client = connections => ExperimentClients.Defaults(connections[0]),
             StageWords = ExperimentWords.DescribeDefaults,
         },
-        new ExperimentSlide("timeout", "the timeout", Act.Federate, "Your request, with a timeout")
+        new ExperimentSlide("timeout", "the timeout", Act.Federate, "A test call with a timeout")
         {
             When = IsDatabaseDown,
             Service = TestdbRoute.Own,
@@ -35,7 +35,7 @@ internal closed record Slide(string Id, string Name, Act Before)
             PhoneWords = ExperimentWords.DescribeOwnTimeout,
         },
         new QuestionSlide("ask-connections", "the second question", Act.Federate, Question.Connections),
-        new ExperimentSlide("one-connection", "the kept connections", Act.Repair, "Your request, over your one connection")
+        new ExperimentSlide("one-connection", "the kept connections", Act.Repair, "A test call over your one connection")
         {
             When = HasFederatedBoth,
             Service = TestdbRoute.Federated,
@@ -44,7 +44,7 @@ internal closed record Slide(string Id, string Name, Act Before)
             PhoneWords = ExperimentWords.DescribeOwnConnection,
         },
         new ResultSlide("result-connections", "the second result", Act.Repair, Question.Connections),
-        new ExperimentSlide("hedging", "hedging", Act.Repair, "Your request, with hedging")
+        new ExperimentSlide("hedging", "hedging", Act.Repair, "A test call with hedging")
         {
             When = HasFederatedBoth,
             Service = TestdbRoute.Federated,

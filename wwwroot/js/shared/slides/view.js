@@ -2,7 +2,9 @@
 // Draws a talk's slide, on the stage and in the console. slides.css scales it to its host.
 import { el, sentence } from "../dom.js";
 import { recordText } from "../dom/text.js";
-import { dotSizeOf, slideOf } from "./model.js";
+import { drawConnections } from "./connections.js";
+import { drawDots } from "./dots.js";
+import { slideOf } from "./model.js";
 import { readSlideTable } from "./table.js";
 
 /** @import { Audience, Experiment } from "../../../../tests/checks/types/api.js" */
@@ -76,18 +78,32 @@ function drawTally(tally) {
 }
 
 /** @param {Experiment} experiment @param {string} heading */
-function drawExperiment({ headline, explanation, code, bars, dots, legend, conclusion, note }, heading) {
-  const lines = code.map(({ text, isNew }) => el(isNew ? "mark" : "span", {}, text));
-  const keys = legend.map(({ outcome, text }) => el("li", {}, el("i", { "data-outcome": outcome }), text));
+function drawExperiment(experiment, heading) {
+  const { headline, explanation, code, showsCode, conclusion, note } = experiment;
   return [
     drawText(`${heading}.slide-headline`, headline),
     drawText("p.slide-lead", explanation),
-    el("pre.slide-code", {}, ...lines),
-    dots.length > 0 ? drawDots(dots) : drawWaits(bars),
-    keys.length > 0 ? el("ul.slide-legend", {}, ...keys) : null,
+    showsCode ? drawCode(code) : null,
+    ...drawPicture(experiment),
     drawText("p.slide-conclusion", conclusion),
     drawText("p.slide-note", note),
   ];
+}
+
+/** @param {Experiment["code"]} code */
+function drawCode(code) {
+  const listing = el("pre.slide-code", {}, ...code.map(({ text, isNew }) => el(isNew ? "mark" : "span", {}, text)));
+  listing.style.setProperty("--rows", String(code.length));
+  listing.style.setProperty("--columns", String(Math.max(...code.map(({ text }) => text.length))));
+  return listing;
+}
+
+/** @param {Experiment} experiment */
+function drawPicture({ connections, bars, dots, legend }) {
+  if (connections) return [drawConnections(connections)];
+  if (dots.length === 0) return [drawWaits(bars)];
+  const keys = legend.map(({ outcome, text }) => el("li", {}, el("i", { "data-outcome": outcome }), text));
+  return [drawDots(dots), el("ul.slide-legend", {}, ...keys)];
 }
 
 /** @param {Experiment["bars"]} bars */
@@ -109,13 +125,6 @@ function drawBar({ label, share, figure, isCurrent, outcome }) {
   const track = el("span.slide-track", {}, el("i", { "data-outcome": outcome }), el("b", {}, figure));
   track.style.setProperty("--share", String(share));
   return el("li", { "data-current": isCurrent }, el("span", {}, label), " ", track);
-}
-
-/** The legend says the same in words. @param {Experiment["dots"]} dots */
-function drawDots(dots) {
-  const grid = el("div.slide-dots", { "aria-hidden": "true" }, ...dots.map((outcome) => el("i", { "data-outcome": outcome })));
-  grid.style.setProperty("--dot", dotSizeOf(dots.length));
-  return el("div.slide-picture", {}, grid);
 }
 
 /** @param {string} selector @param {string | null} text */

@@ -16,6 +16,9 @@ internal sealed record ExperimentFacts(ShownExperiment Shown, Sample Sample)
     /// <summary>What the probes say of the cluster's own database. Null if its status does not explain a failure.</summary>
     public TestdbStatus? Database { get; init; }
 
+    /// <summary>Null unless the federated Service has one silent and one serving database.</summary>
+    public FederatedDatabases? Databases { get; init; }
+
     public bool IsCauseHidden { get; init; }
 }
 

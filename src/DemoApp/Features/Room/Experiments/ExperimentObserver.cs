@@ -1,11 +1,13 @@
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Strategies;
 using DemoApp.Redis;
+using DemoApp.Redis.Probing;
 
 namespace DemoApp.Features.Room.Experiments;
 
 /// <summary>Gathers the facts of the shown slide.</summary>
-internal sealed class ExperimentObserver(ExperimentRunner runner, TestdbMonitor testdb, OutageHistory outages, HiddenStory story)
+internal sealed class ExperimentObserver(
+    ExperimentRunner runner, TestdbMonitor testdb, EndpointProbes probes, ObservedStates states, OutageHistory outages, HiddenStory story)
 {
     /// <returns>Null while no slide of the experiment is shown.</returns>
     public ExperimentView? Describe()
@@ -22,6 +24,7 @@ internal sealed class ExperimentObserver(ExperimentRunner runner, TestdbMonitor 
             Defaults = ReadSample(trial, ExperimentSlide.Defaults),
             Breaker = waits is { HasEnoughRequests: true } ? waits.Shop : null,
             Database = database is { Talks: false, TunnelError: null } ? database.Status : null,
+            Databases = FederatedDatabases.Find(trial.Shown.Cluster, states.Current, probes.Current),
             // The room sees the stage, even if a presenter has signed in there.
             IsCauseHidden = story.IsOn,
         });

@@ -17,7 +17,14 @@ namespace DemoApp.Features.Room.Experiments;
 internal sealed record ExperimentView(
     string Slide, string Cluster, int Replied, int Failed, bool AreTestClients, string Headline, string? Explanation,
     ImmutableArray<CodeLine> Code, ImmutableArray<WaitBar> Bars, ImmutableArray<ExperimentOutcome> Dots,
-    ImmutableArray<DotLegend> Legend, string? Conclusion, string? Note);
+    ImmutableArray<DotLegend> Legend, string? Conclusion, string? Note)
+{
+    /// <summary>Whether the stage shows the code. It does not if that is only DemoApp's own plumbing.</summary>
+    public bool ShowsCode { get; init; } = true;
+
+    /// <summary>The drawing that takes the place of the dots and their legend. It is null while the cause is hidden.</summary>
+    public ConnectionsView? Connections { get; init; }
+}
 
 /// <param name="Label">Names the client.</param>
 /// <param name="Outcome">What most of its requests got.</param>

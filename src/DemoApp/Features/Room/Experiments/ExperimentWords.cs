@@ -40,6 +40,7 @@ internal static class ExperimentWords
         var sooner = sample.Count == 1 ? " It only fails sooner." : " They only fail sooner.";
         var label = before.AreTestClients && !sample.AreTestClients ? "defaults (test clients)" : "library's defaults";
         var breaker = facts.Breaker is { MostlyFailed: true } wait ? new ExperimentResult(ExperimentOutcome.Failed, wait.P50Ms) : null;
+        var aboutBreaker = breaker is null ? "" : " The shop's circuit breaker knows of the failure, and does not even try.";
         return view with
         {
             Headline = DescribeWait("With a timeout", sample),
@@ -49,35 +50,41 @@ internal static class ExperimentWords
                 .. CreateBar("with a timeout", sample.Typical, isCurrent: true),
                 .. CreateBar("the shop's breaker", breaker, isCurrent: false),
             ],
-            Conclusion = DescribeFailures(facts) + (isSooner ? sooner : ""),
+            Conclusion = DescribeFailures(facts) + (isSooner ? sooner : "") + aboutBreaker,
         };
     }
 
     public static ExperimentView DescribeOneConnection(ExperimentView view, ExperimentFacts facts)
     {
         var sample = facts.Sample;
-        var service = facts.IsCauseHidden ? "" : "The Service chooses one of its databases for each connection. ";
+        var service = facts.IsCauseHidden ? "" : "The Service chooses a database once for each connection. ";
         var neighbour = sample is { AreTestClients: false, Replied: > 0, Failed: > 0 } ? " Look at your neighbour's." : "";
-        return AddDots(view, sample) with
+        return ConnectionDrawing.AddOneConnection(AddDots(view, sample), facts) with
         {
+            ShowsCode = false,
             Headline = sample.Count == 0 ? "Over one connection, who gets a reply?" : $"{Capitalize(DescribeCounts(sample))}.",
             Explanation = $"{service}Each {Noun(sample)} keeps its connection.{neighbour}",
             Conclusion = sample.Count == 0 ? NoResult : null,
         };
     }
 
-    public static ExperimentView DescribeHedging(ExperimentView view, ExperimentFacts facts) => AddDots(view, facts.Sample) with
+    public static ExperimentView DescribeHedging(ExperimentView view, ExperimentFacts facts)
     {
-        Headline = facts.Sample.Count == 0 ? "With hedging, who gets a reply?" : $"With hedging, {DescribeCounts(facts.Sample)}.",
-        Explanation = "After 0.2 s without a reply, the request also goes over the next connection.",
-        Conclusion = facts switch
+        view = ConnectionDrawing.AddHedging(AddDots(view, facts.Sample), facts);
+        return view with
         {
-            { Sample.Count: 0 } => NoResult,
-            { Sample.Failed: > 0 } => "Hedging only helps if one of the connections that it tries gets a reply in time.",
-            { IsCauseHidden: true } => "The shop's own client hedges too.",
-            _ => "The shop's own client hedges too. That is how it survives a Service with one silent database.",
-        },
-    };
+            Headline = facts.Sample.Count == 0 ? "With hedging, who gets a reply?" : $"With hedging, {DescribeCounts(facts.Sample)}.",
+            // The drawing says this beside its second line, and needs the room.
+            Explanation = view.Connections is null ? "After 0.2 s without a reply, the request also goes over the next connection." : null,
+            Conclusion = facts switch
+            {
+                { Sample.Count: 0 } => NoResult,
+                { Sample.Failed: > 0 } => "Hedging only helps if one of its connections gets a reply in time.",
+                { IsCauseHidden: true } => "The shop's own client hedges too.",
+                _ => "The shop's own client hedges too, and so survives a silent database.",
+            },
+        };
+    }
 
     /// <summary>No sentence for a phone names the cause of the outage, which may be hidden.</summary>
     public static string DescribeOwn(ExperimentResult result) =>
@@ -160,7 +167,7 @@ internal static class ExperimentWords
         Note = sample.Count > MaxDots ? $"The dots are {MaxDots} of the {sample.Count} phones." : view.Note,
     };
 
-    private static IEnumerable<DotLegend> CreateLegend(Sample sample)
+    public static IEnumerable<DotLegend> CreateLegend(Sample sample)
     {
         // Half of the replies come at once even with hedging, so their median would hide what the others have waited.
         if (sample.Results.Where(result => result.Outcome == ExperimentOutcome.Replied).MaxBy(result => result.WaitedMs) is { } slowest)
