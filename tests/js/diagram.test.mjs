@@ -24,6 +24,19 @@ test("The line moves to the other cluster at the failover, and back at the reset
   assert.deepEqual([5, 35, 55, 75, 95].map((second) => sitesAt(story, second)[0].servedBy), [["a"], [], ["b"], ["a", "b"], ["a"]]);
 });
 
+test("Service_AfterTheFailover_LeadsToTheSilentDatabase_OnlyIfThatIsOneOfItsReadyEndpoints", () => {
+  const feed = feedOf(story, 55), [a, b] = feed.clusters, silent = { ready: true, isLocal: true, status: "Silent" };
+  const leadsThere = ({ endpoint, route, hiddenMode }) => {
+    const clusters = [{ ...a, route: { ...a.route, ...route }, federated: [{ ...silent, ...endpoint }] }, b];
+    return sitesOf({ ...feed, clusters, hiddenMode }, at(55), story)[0].leadsToSilent;
+  };
+  const others = [
+    { endpoint: { ready: false } }, { endpoint: { isLocal: false } }, { endpoint: { status: "Unknown" } }, { route: { service: "group" } },
+    { hiddenMode: true },
+  ];
+  assert.deepEqual([{}, ...others].map(leadsThere), [true, false, false, false, false, false]);
+});
+
 test("The group route leads where the client is connected, even after the local database is back", () => {
   const [a, b] = feedOf(story, 5).clusters, away = { ...a, route: { service: "group", status: "Serving", servedBy: "b" } };
   assert.deepEqual(serversOf(away, [away, b]), ["b"]);

@@ -73,9 +73,22 @@ export function wayOf({ kind, places }, from, to) {
   const end = to === null ? stop[1] - STOP_RADIUS : database.y;
   const aboveStop = stop[1] - (isBackwards ? 24 : 8);
   const lane = isOwn ? Math.min(end, aboveStop) : aboveStop;
-  if (kind === "columns") return [[stop[0], bottom], [stop[0], lane], [x, lane], [x, end]];
+  if (kind === "columns" && !isOwn) {
+    // A failover leaves the Service at its side, so that the way down to the cluster's own database stays free.
+    const [gapX, level] = exitOf(places, from, to ?? from), side = isBackwards ? service.x : service.x + service.width;
+    return [[side, level], [side, level], [gapX, level], [gapX, lane], [x, lane], [x, end]];
+  }
   const gutter = isOwn ? x : STACK.gutter / 2 - 4, targetLane = isOwn ? lane : target.stop[1] - 8;
   return [[stop[0], bottom], [stop[0], lane], [gutter, lane], [gutter, targetLane], [x, targetLane], [x, end]];
+}
+
+/**
+ * Returns where a failover's line turns down, in the gap beside a column.
+ * @param {Place[]} places @param {number} from @param {number} to @returns {Point}
+ */
+export function exitOf(places, from, to) {
+  const { card: { x, width }, service } = places[from];
+  return [to < from ? x - CARD.gap / 2 : x + width + CARD.gap / 2, service.y + service.height / 2];
 }
 
 /** @param {number} count @param {number} width @param {number} height @param {Metrics} metrics */

@@ -2,7 +2,7 @@
 // Draws what connects the parts: the way of each shop's requests, replication between the databases, and the faults on both.
 import { label, shape, textWidth } from "../svg.js";
 import { drawState } from "./cluster.js";
-import { TEXT, wayOf } from "./layout.js";
+import { exitOf, TEXT, wayOf } from "./layout.js";
 import { linksOf } from "./model.js";
 
 /** @typedef {import("./model.js").Replication} Replication */
@@ -11,6 +11,7 @@ import { linksOf } from "./model.js";
 /** @typedef {import("./layout.js").Point} Point */
 
 const CORNER = 24, ARROW = 22, BOLT = 23;
+const STILL_CONNECTED = ["still gets connections", "still an endpoint", "still reached"];
 
 /** The arrowheads of requests that are served, by the local database or by a remote one. @param {string} id */
 export function drawArrowheads(id) {
@@ -27,7 +28,7 @@ export function drawArrowheads(id) {
  * @param {string} arrowId
  */
 export function drawRequests(sites, layout, from, arrowId) {
-  const site = sites[from], { shop, service, stop, database } = layout.places[from];
+  const site = sites[from], { shop, service, stop } = layout.places[from];
   // The main line is the one that moves at a failover. It stays at the local database while that one serves.
   const targets = site.servedBy.map((name) => sites.findIndex((one) => one.name === name)).filter((i) => i >= 0)
     .sort((a, b) => Math.abs(a - from) - Math.abs(b - from));
@@ -42,38 +43,56 @@ export function drawRequests(sites, layout, from, arrowId) {
   const served = targets.map((to) =>
     line(shortened(wayOf(layout, from, to), ARROW), reachOf(to), { "marker-end": `url(#${arrowId}-${reachOf(to)})` }));
   const [main = line(wayOf(layout, from, null), "local"), ...branches] = served;
-  const isUnused = !targets.includes(from) && layout.kind !== "rows";
+  const isFailover = targets.length > 0 && !targets.includes(from);
   return shape("g.way", { "data-tone": site.shop.state, "data-fault": site.fault?.kind ?? "" },
-    isUnused ? shape("path.unused", { d: `M${stop[0]} ${stop[1] + 20}V${database.y}` }) : null,
-    line(toService, reachOf(targets[0])), shape("g", {}, ...branches), main);
+    targets.includes(from) ? null : drawOtherWay(site, layout, from),
+    line(toService, reachOf(targets[0])), shape("g", {}, ...branches), main,
+    isFailover && layout.kind === "columns" ? nameFailover(exitOf(layout.places, from, targets[0])) : null);
 }
 
 /**
- * Marks where a request fails, or names the failover, and shows a fault in front of the database.
+ * Draws the way to a cluster's own database while that does not serve its shop.
+ * @param {Site} site @param {Layout} layout @param {number} index
+ */
+function drawOtherWay({ leadsToSilent, servedBy }, layout, index) {
+  if (leadsToSilent) return shape("path.to-silent", { d: pathOf(wayOf(layout, index, index)) });
+  if (layout.kind === "rows") return null;
+  const { service, stop, database } = layout.places[index];
+  const top = servedBy.length > 0 ? service.y + service.height : stop[1] + 20;
+  return shape("path.unused", { d: `M${stop[0]} ${top}V${database.y}` });
+}
+
+/** @param {Point} exit */
+function nameFailover([x, y]) {
+  return label("failover", { x, y: y - 30, size: TEXT, anchor: "middle", style: "bold failover" });
+}
+
+/**
+ * Marks where a request fails, or where connections still reach a silent database, and shows a fault in front of the database.
  * @param {Site} site
  * @param {Layout} layout
  * @param {number} index
  */
-export function drawOutcome({ name, shop, failure, servedBy, fault }, { kind, places }, index) {
+export function drawOutcome({ name, shop, failure, servedBy, leadsToSilent, fault }, { kind, places }, index) {
   const { stop: [x, y], database } = places[index];
   const right = kind === "rows" ? database.x - 6 : database.x + database.width;
   const isFailover = servedBy.length > 0 && !servedBy.includes(name);
-  // In columns the failover line leaves sideways, so the words go to the side that is free, or below the line.
-  const isLeft = kind === "columns" && isFailover && index === 0;
-  const textY = kind === "columns" && isFailover && !isLeft && index < places.length - 1 ? y + 24 : y;
   if (fault) {
     const wordings = fault.kind === "dead-connections" ? [fault.text, "dead TCP", "fault"]
       : [fault.kind === "slow" ? `delay ${fault.text}` : `network ${fault.text}`, fault.text];
-    if (isLeft) return drawFault(wordings, database.x, y, x - database.x - 16);
     const left = kind === "rows" ? x - 14 : x + (isFailover ? 16 : -BOLT);
-    return drawFault(wordings, left, kind === "rows" || isFailover ? textY : y - 8, right - left);
+    return drawFault(wordings, left, kind === "rows" || isFailover ? y : y - 8, right - left);
   }
-  const beside = { x: x + (isLeft ? -28 : 28), y: textY, size: TEXT, width: right - x - 30, anchor: isLeft ? "end" : "start" };
+  const beside = { x: x + 28, y, size: TEXT, width: right - x - 30 };
+  if (leadsToSilent) {
+    // In a row, the line itself passes through the place of the words.
+    return kind === "rows" ? null : shape("g", { "data-tone": "Silent" }, label(STILL_CONNECTED, { ...beside, style: "bold toned" }));
+  }
   return shape("g", { "data-tone": shop.state },
     shop.state === "Down" ? shape("path.cross", { d: `M${x - 13} ${y - 13}l26 26m0 -26l-26 26` }) : null,
     shop.state === "Silent" ? drawState("Silent", x, y, 19) : null,
     failure.length > 0 ? label(failure, { ...beside, style: "bold toned" }) : null,
-    isFailover ? label("failover", { ...beside, style: "bold failover" }) : null);
+    isFailover && kind !== "columns" ? label("failover", { ...beside, style: "bold failover" }) : null);
 }
 
 /**

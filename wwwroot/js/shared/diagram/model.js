@@ -17,6 +17,7 @@ import { GROUP, OWN, activeFaults, blockingFault, clusterState, isFailing, isSta
  * @property {string[]} failure Why a request ends before the database; empty if it is served.
  * @property {{ name: string, kind: string, endpoints: number | null, isMissing?: boolean }} service
  * @property {string[]} servedBy The clusters whose databases get this shop's requests.
+ * @property {boolean} leadsToSilent Whether the Service of a shop that is served still leads to this cluster's silent database too.
  * @property {{ kind: string, text: string } | null} fault The network fault between the clients and this database.
  * @property {{ state: string, status: string[], rejects?: boolean }} database One that rejects commands is up, and may answer others.
  * @property {Nodes} pods
@@ -42,6 +43,7 @@ export function sitesOf({ clusters, operations, outage, hiddenMode }, now, histo
     const servedBy = serversOf(cluster, clusters), isPlain = cluster.kubernetes === false;
     return {
       name: cluster.name, connected: cluster.connected !== false, isStarting: isStarting(cluster), isPlain, servedBy,
+      leadsToSilent: !hiddenMode && servedBy.length > 0 && !servedBy.includes(cluster.name) && hasSilentEndpoint(cluster),
       shop: shopOf(cluster, servedBy, now), failure: failureOf(cluster),
       service: serviceOf(cluster, hiddenMode), fault: faultOf(cluster),
       database: databaseOf(cluster, cluster.name === repaired, now),
@@ -58,7 +60,8 @@ export function sitesOf({ clusters, operations, outage, hiddenMode }, now, histo
 export function staleSite(site) {
   const note = site.shop.state in STATUS ? [`was ${site.shop.status[0]}`] : [];
   return {
-    ...site, servedBy: [], failure: [], fault: null, rec: null, service: { ...site.service, endpoints: null, isMissing: false },
+    ...site, servedBy: [], leadsToSilent: false, failure: [], fault: null, rec: null,
+    service: { ...site.service, endpoints: null, isMissing: false },
     shop: { state: "Unknown", status: ["Unknown"], note }, database: { state: "Unknown", status: ["unknown"] },
     pods: { ...site.pods, quorum: null, ready: 0, pods: site.pods.pods.map((pod) => ({ ...pod, state: "unknown" })) },
     replication: site.replication && { state: "unknown", text: "unknown", cutFrom: [] },
@@ -131,6 +134,7 @@ export function describeSite(site) {
     shop.state in STATUS ? `the shop returns ${shop.status[0]} via ${service.name}${source}.` : "the shop's state is unknown.",
     service.isMissing && "That Service does not exist.",
     service.endpoints !== null && `The Service has ${describeEndpoints(service.endpoints)}.`,
+    site.leadsToSilent && "It still leads to the silent database.",
     `Database: ${database.status[0]}.`,
     fault && `Network fault: ${fault.text}.`,
     pods.quorum !== null && `${pods.ready} of ${pods.total} pods ready, ${pods.quorum ? "quorum" : "no quorum"}.`,
@@ -158,6 +162,12 @@ function serviceOf(cluster, isHidden) {
   if (cluster.diagnosis.lacksService) return { name: route, kind: "Service", endpoints: null, isMissing: true };
   const name = route === OWN ? cluster.database?.name ?? OWN : route;
   return { name, kind: "Service", endpoints: isHidden ? null : cluster.diagnosis.endpoints ?? null };
+}
+
+/** @param {Cluster} cluster */
+function hasSilentEndpoint({ route, federated }) {
+  if (route?.service === OWN || route?.service === GROUP) return false;
+  return (federated ?? []).some(({ ready, isLocal, status }) => ready && isLocal && status === "Silent");
 }
 
 /** @param {Cluster} cluster */
