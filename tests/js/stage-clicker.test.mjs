@@ -105,9 +105,38 @@ test("Press_WhoseSlideGoesWhileTheSessionIsChecked_IsNotSent", async (context) =
   captionAt(0, { slides, slide: null });
   await pressForward();
   const press = pressForward();
-  captionAt(1, { slides, slide: "timeout" });
+  captionAt(1, { slides, slide: "ask-connections" });
   await press;
   assert.deepEqual(sent, ["operations/story-1/slides/defaults"]);
+});
+
+test("Presses_BeforeTheFeedShowsTheFirst_EachTurnOneSlide", async (context) => {
+  const { captionAt, pressForward, sent } = openStage(context, { presenter: true }), slides = ["result-pods", "defaults", "timeout"];
+  captionAt(0, { slides, slide: null });
+  await Promise.all([pressForward(), pressForward(), pressForward()]);
+  await setImmediate();
+  assert.deepEqual(sent, slides.map((slide) => `operations/story-1/slides/${slide}`));
+});
+
+test("Press_WhileTheSlideOfTheLastOneArrives_IsSent", async (context) => {
+  const { captionAt, pressForward, sent } = openStage(context, { presenter: true }), slides = ["result-pods", "defaults", "timeout"];
+  captionAt(0, { slides, slide: null });
+  await pressForward();
+  const press = pressForward();
+  captionAt(0.1, { slides, slide: "result-pods" });
+  await press;
+  await pressForward();
+  assert.deepEqual(sent, slides.map((slide) => `operations/story-1/slides/${slide}`));
+});
+
+test("Press_AfterAnotherScreenHasTurnedBack_CountsFromThere", async (context) => {
+  const { captionAt, pressForward, sent } = openStage(context, { presenter: true }), slides = ["result-pods", "defaults", "timeout"];
+  captionAt(0, { slides, slide: "result-pods" });
+  await pressForward();
+  captionAt(1, { slides, slide: "defaults" });
+  captionAt(2, { slides, slide: null });
+  await pressForward();
+  assert.equal(sent.at(-1), "operations/story-1/slides/result-pods");
 });
 
 test("SignInNotice_OnASlide_StandsBelowIt_UntilTheNextSlide", async (context) => {

@@ -48,6 +48,11 @@ export function shownSlide(operation) {
   return isActiveStory(operation) ? operation?.story.slide ?? null : null;
 }
 
+/** @param {string} title An act's title. @param {Story | null} operation */
+export function markRehearsal(title, operation) {
+  return isActiveStory(operation) && operation?.story.rehearsal ? `Rehearsal: ${title}` : title;
+}
+
 /** Returns "act 3 of 6", and the round if the story repeats. @param {string} act @param {Story} operation */
 export function actPosition(act, { story: { round, repeat } }) {
   return `act ${ACTS.indexOf(act) + 1} of ${ACTS.length}${repeat ? `, round ${round}` : ""}`;

@@ -1,11 +1,12 @@
 // The stage's headline and caption. A clicker can page through the acts of the story, until the room moves on to the next one.
 import { setNotice, setSentence, setText } from "../shared/dom.js";
 import { TITLES } from "../shared/acts.js";
-import { tellStory, whoAmI } from "../shared/api.js";
+import { whoAmI } from "../shared/api.js";
 import { clickerStep, isForClicker } from "../shared/keys.js";
 import { createLessonClicker } from "../shared/lessons.js";
 import { followCaption } from "../shared/room-caption.js";
-import { clickerWord, forwardCommand, isActiveStory, shownSlide, waitLine } from "../shared/story.js";
+import { createStoryClicker } from "../shared/story-clicker.js";
+import { forwardCommand, isActiveStory, markRehearsal, shownSlide, waitLine } from "../shared/story.js";
 import { createWitness } from "./stage-witness.js";
 
 /** What each act is about, for a presenter who pages ahead. These say nothing about the clusters. */
@@ -47,7 +48,7 @@ export function showCaption(head, { act, title, headline, text }) {
 
 /** `head` also has the element `remark`, which a slide shows in place of the caption. */
 export function createStageActs(head) {
-  const follow = followCaption(), witness = createWitness(), clicker = createLessonClicker();
+  const follow = followCaption(), witness = createWitness(), clicker = createLessonClicker(), storyClicker = createStoryClicker();
   let now = null, told = null, urgent = false, story = null, caption = null, refusedAt = -Infinity, waitedAt = -Infinity;
   let hasActs = true;
   let closing = false, lesson = null, shownAt = 0, screen = "", dismissed = null;
@@ -64,7 +65,7 @@ export function createStageActs(head) {
     if (lesson !== null) return { act: "lesson", title: "Lesson", headline: lesson.headline, text: lesson.text };
     if (closing) return CLOSING_CAPTION;
     const shown = told === now ? caption : previewOf(told, caption);
-    return { ...shown, text: `${shown.text} ${remark()}`.trim() };
+    return { ...shown, title: markRehearsal(shown.title, story), text: `${shown.text} ${remark()}`.trim() };
   }
 
   /** Tells a presenter who faces the room why the story does not move. */
@@ -85,7 +86,7 @@ export function createStageActs(head) {
   });
 
   function commandOf(event) {
-    if (isActiveStory(story)) return clickerWord(event, story, false, shownAt);
+    if (isActiveStory(story)) return storyClicker.commandOf(event, false, shownAt);
     const page = document.documentElement;
     return closing || lesson !== null ? clicker.commandOf(event, page.scrollHeight > page.clientHeight + 1) : null;
   }
@@ -96,12 +97,16 @@ export function createStageActs(head) {
       refusedAt = -Infinity;
       return show();
     }
-    const pressedOn = screen, pressedIn = story, isSignedOut = (await whoAmI())?.presenter === false;
+    if (isActiveStory(story)) await storyClicker.send(command, mayLead());
+    else if (await mayLead()) await clicker.send(command);
+  }
+
+  /** A press is dropped if the screen that it was meant for goes while the session is checked. */
+  async function mayLead() {
+    const pressedOn = screen, isSignedOut = (await whoAmI())?.presenter === false;
     refusedAt = isSignedOut ? performance.now() : -Infinity;
     show();
-    // The press is dropped if the screen that it was meant for has gone meanwhile.
-    if (isSignedOut || pressedOn !== screen || shownSlide(pressedIn) !== shownSlide(story)) return;
-    await (isActiveStory(pressedIn) ? tellStory(pressedIn, command) : clicker.send(command));
+    return !isSignedOut && pressedOn === screen;
   }
 
   function turn(offset) {
@@ -119,6 +124,7 @@ export function createStageActs(head) {
       if (screen === dismissed) [closing, lesson] = [false, null];
       shownAt = nowMs;
       witness.show(story);
+      storyClicker.show(story);
       // The presenter has moved the story from the console, so the sign-in notice must not cover what the room should read.
       const hasMoved = story?.status !== storyBefore?.status || shownSlide(story) !== shownSlide(storyBefore);
       if (act !== now || hasMoved || screen !== screenBefore) refusedAt = -Infinity;

@@ -1,11 +1,12 @@
 // @ts-check
 // Puts the presenter's controls into the guide, and sends what its buttons and a clicker's keys ask for.
-import { cancelOperation, closeLesson, showLessonResult, tellStory } from "../../shared/api.js";
+import { cancelOperation, closeLesson, showLessonResult } from "../../shared/api.js";
 import { isForClicker } from "../../shared/keys.js";
 import { createLessonClicker, isFinale } from "../../shared/lessons.js";
 import { hasPhones } from "../../shared/slides/model.js";
 import { readSlideTable } from "../../shared/slides/table.js";
-import { clickerWord, shownSlide } from "../../shared/story.js";
+import { createStoryClicker } from "../../shared/story-clicker.js";
+import { shownSlide } from "../../shared/story.js";
 import { createActionDialog } from "../operations/action-dialog.js";
 import { followInvitation } from "../talk/invitation.js";
 import { createSlideTab } from "../talk/slide-tab.js";
@@ -33,7 +34,7 @@ export function createGuideControls(hosts, { onChoice, onSlide }, audience) {
   const talk = createTalkView({ notes, onCommand: tell }), next = createNextAction({ onPress });
   const commands = createCommands(dataset.kubeconfig);
   const foot = createFoot({ onAction: startAction, onCommand: tell, onChoice, explanations });
-  const lessons = createLessonClicker(), invitation = followInvitation(), arrivals = createArrivals();
+  const clicker = createStoryClicker(), lessons = createLessonClicker(), invitation = followInvitation(), arrivals = createArrivals();
   const slide = createSlideTab(hosts.slide, { onTurn: audience.ask, offerTab: onSlide });
   /** @type {GuideModel | null} */
   let shown = null;
@@ -48,10 +49,10 @@ export function createGuideControls(hosts, { onChoice, onSlide }, audience) {
     await arrivals.waitFor(await dialog.start(action));
   }
 
-  /** @param {Call<unknown>} request */
+  /** @param {Promise<Awaited<Call<unknown>> | null>} request A press that was dropped has no response. */
   async function send(request) {
     const response = await request;
-    next.showError(response.ok ? "" : response.sentence);
+    if (response !== null) next.showError(response.ok ? "" : response.sentence);
   }
 
   /** @param {import("../../shared/story.js").Command | "stop" | "wait"} command */
@@ -59,7 +60,7 @@ export function createGuideControls(hosts, { onChoice, onSlide }, audience) {
     const story = shown?.room.story;
     if (!story) return;
     if (command === "wait") next.highlightCue();
-    else void send(command === "stop" ? cancelOperation(story.id) : tellStory(story, command));
+    else void send(command === "stop" ? cancelOperation(story.id) : clicker.send(command));
   }
 
   /** @param {import("./controls-model.js").Press} press */
@@ -88,8 +89,8 @@ export function createGuideControls(hosts, { onChoice, onSlide }, audience) {
   }
 
   /** @param {KeyboardEvent} event @param {Room} room */
-  function onTalkKey(event, { story, now }) {
-    const command = clickerWord(event, story, true, now);
+  function onTalkKey(event, { now }) {
+    const command = clicker.commandOf(event, true, now);
     if (command === null) return;
     event.preventDefault();
     if (!event.repeat) tell(command);
@@ -132,6 +133,7 @@ export function createGuideControls(hosts, { onChoice, onSlide }, audience) {
       shown = model;
       void invitation.update(feed.epoch);
       arrivals.show(feed);
+      clicker.show(room.story);
       lessons.show(feed);
       if (controls.script) talk.show(controls.script, room);
       slide.show(shownSlide(room.story), speaker());
