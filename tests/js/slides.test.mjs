@@ -98,3 +98,10 @@ test("SlideLines_LeaveOutWhatWasNotObserved", () => {
   const rooms = [{}, { failed: 1 }, { dots: ["failed"] }, { dots: [] }, { slide: "timeout" }].map((change) => ({ ...served, ...change }));
   assert.deepEqual(rooms.map((experiment) => linesOn("hedging", [], experiment)), [["All."], ["Some."], ["Some."], [], []]);
 });
+
+test("SlideLines_WhenNoPhoneTakesPart_SpeakOfTestClients", () => {
+  const cues = [{ id: "defaults", say: [{ when: "WithPhones", text: "Your phone." }, { when: "WithoutPhones", text: "Test clients." }] }];
+  const linesOf = (areTestClients) =>
+    slideLinesOf(cues, table, talk({ slide: "defaults" }), { slide: "defaults", areTestClients, failed: 0, dots: [] }, { hasPhones: true });
+  assert.deepEqual([linesOf(true), linesOf(false)], [["Test clients."], ["Your phone."]]);
+});

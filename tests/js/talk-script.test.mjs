@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { finaleOf } from "../../wwwroot/js/console/talk/cues.js";
 import { scriptOf } from "../../wwwroot/js/console/talk/script.js";
 import { loadScene } from "./scenes.mjs";
 
@@ -26,4 +27,17 @@ test("LinesOfAllActs_BeforeTheFailover_HaveEachLineThatMayComeWithItsCondition",
 test("LinesOfAllActs_NameOnlyTheMechanismInUse_AndNoneForOneCluster", () => {
   assert.equal(allLines("talk-fail-over")[2], "**Fail over:** Back. Calico.");
   assert.equal(allLines("talk-healthy", 1)[2], "**Fail over:** Back.");
+});
+
+test("Takeaways_EndWithThePageToTakeHome", () => {
+  const notes = { cues: [cue("reset", { Any: "Three things.", WithPhones: "Save it.", WithoutPhones: "I send it." })] };
+  const linesOf = (hasPhones) => finaleOf(notes, { takeaways: ["One."], waits: "", lesson: null, hasPhones }).lines;
+  assert.deepEqual([linesOf(true), linesOf(false)],
+    [["Three things.", "**One.**", "Save it."], ["Three things.", "**One.**", "I send it."]]);
+});
+
+test("Script_OfARehearsal_SaysSo_AndHasNoRunningOrder", () => {
+  const { feed } = loadScene("rehearsal"), room = { story: feed.operations.find(({ story }) => story), ending: null };
+  const { title, part } = scriptOf(feed, room, { notes: { cues: [cue("break", { Any: "Now." })], slides: [] }, hasPhones: true });
+  assert.deepEqual([title, part], ["Rehearsal: Break", null]);
 });

@@ -18,6 +18,17 @@ public sealed class SpeakerNotesTests
     public void Cues_CoverEverySlideInOrder() => Assert.Equal(Slide.All.Select(slide => slide.Id), Notes.Slides.Select(cue => cue.Id));
 
     [Fact]
+    public void RunningOrders_HaveEveryActAndSlide_WithTheirTimes()
+    {
+        string[] acts = [.. StoryActs.All.SkipLast(1).Select(StoryActs.Title), "Takeaways", "Lessons", "Questions"];
+        var shortest = Notes.Orders[0].Parts;
+
+        Assert.Equal([5, 12, 20], Notes.Orders.Select(order => order.Minutes));
+        Assert.Equal(acts.Concat(Notes.Slides.Select(cue => cue.Id)).Order(), shortest.SelectMany(part => part.Names).Order());
+        Assert.Equal([0, 30, 60, 120, 135, null, 195, null, 225, 255, null, null], shortest.Select(part => part.StartSeconds));
+    }
+
+    [Fact]
     public void Lines_OfTheBreak_CanBeSaidWhileThe500Lasts()
     {
         const int Seconds = 15, WordsPerSecond = 2;

@@ -9,7 +9,7 @@ namespace DemoApp.Features.Console;
 /// <summary>The tables of docs/speaker-notes.md, so that the console shows what the printed page says.</summary>
 internal sealed partial record SpeakerNotes(
     ImmutableArray<Cue> Cues, ImmutableArray<SlideCue> Slides, ImmutableArray<LessonCue> Lessons,
-    ImmutableArray<AudienceQuestion> Questions)
+    ImmutableArray<AudienceQuestion> Questions, ImmutableArray<RunningOrder> Orders)
 {
     public static SpeakerNotes Load()
     {
@@ -19,7 +19,8 @@ internal sealed partial record SpeakerNotes(
             [.. ReadTable(lines, "act").Select(ToCue)],
             [.. ReadTable(lines, "slide").Select(row => new SlideCue(row["slide"], ToLines(row["say"])))],
             [.. ReadTable(lines, "lesson").Select(ToLessonCue)],
-            [.. ReadTable(lines, "question").Select(row => new AudienceQuestion(row["question"], row["answer"]))]);
+            [.. ReadTable(lines, "question").Select(row => new AudienceQuestion(row["question"], row["answer"]))],
+            [.. RunningOrder.Read([.. ReadTable(lines, "part")])]);
     }
 
     private static Cue ToCue(Dictionary<string, string> row) =>

@@ -3,11 +3,12 @@
 
 /** @import { Experiment, Lesson, Story } from "../../../../tests/checks/types/api.js" */
 /** @import { Mechanism } from "../../shared/failover-words.js" */
+/** @import { RunningOrder } from "./running-order.js" */
 /** @typedef {{ act: string, sees: string, say: { text: string, when: string }[] }} Cue */
 /** @typedef {{ id: string, playing: string, result: string }} LessonCue */
 /** @typedef {{ id: string, say: Cue["say"] }} SlideCue */
 /** @typedef {{ question: string, answer: string }} AudienceQuestion */
-/** @typedef {{ cues: Cue[], slides: SlideCue[], lessons: LessonCue[], questions: AudienceQuestion[] }} Notes */
+/** @typedef {{ cues: Cue[], slides: SlideCue[], lessons: LessonCue[], questions: AudienceQuestion[], orders: RunningOrder[] }} Notes */
 
 /** The conditions that only a later act decides. @type {Record<string, string>} */
 const WHILE = { WhileItRefuses: "While it refuses", WhileItIsSilent: "While it is silent" };
@@ -53,8 +54,10 @@ export function linesOf(cue, { hasPhones, clusters, refuses, mechanism, replies 
 export function slideLinesOf(cues, table, { story }, experiment, setup) {
   const cue = cues.find(({ id }) => id === story.slide) ?? { say: [] };
   const figures = figuresOf(story.predictions?.find(({ id }) => id === table[story.slide ?? ""]?.resultOf));
-  const replies = experiment?.slide === story.slide ? repliesOf(experiment) : null;
-  return linesOf(cue, { ...setup, replies })
+  const isMeasured = experiment && experiment.slide === story.slide;
+  // Phones that could join may all be locked, so the experiment itself says who takes part.
+  const observed = isMeasured ? { replies: repliesOf(experiment), hasPhones: !experiment.areTestClients } : {};
+  return linesOf(cue, { ...setup, ...observed })
     .filter((line) => line.match(FIGURE)?.every((name) => name in figures) ?? true)
     .map((line) => line.replace(FIGURE, (name) => figures[name]));
 }
@@ -104,12 +107,16 @@ export function upcomingCue(cues, act, operation) {
 /**
  * Returns the heading and the lines at a story's closing screen, or in a lesson that follows it.
  * @param {Notes} notes
- * @param {{ takeaways: string[], waits: string, lesson: Lesson | null }} finale `waits` is the measured sentence, or "".
+ * @param {{ takeaways: string[], waits: string, lesson: Lesson | null, hasPhones: boolean }} finale
+ *   `waits` is the measured sentence, or "".
  */
-export function finaleOf(notes, { takeaways, waits, lesson }) {
+export function finaleOf(notes, { takeaways, waits, lesson, hasPhones }) {
   if (lesson === null) {
-    const lead = notes.cues[notes.cues.length - 1].say[0].text;
-    return { title: "Takeaways", lines: [lead, ...takeaways.map((takeaway) => `**${takeaway}**`), waits].filter(Boolean) };
+    const { say } = notes.cues[notes.cues.length - 1];
+    // The notes have the lab's takeaways, which give way to those of this outage. How the room gets the page depends on its phones.
+    const aboutPage = say.find(({ when }) => when === (hasPhones ? "WithPhones" : "WithoutPhones"))?.text ?? "";
+    const lines = [say[0].text, ...takeaways.map((takeaway) => `**${takeaway}**`), waits, aboutPage];
+    return { title: "Takeaways", lines: lines.filter(Boolean) };
   }
   const cue = notes.lessons.find(({ id }) => id === lesson.id);
   if (lesson.finishedAt === null) return { title: lesson.title, lines: [cue?.playing ?? lesson.text] };

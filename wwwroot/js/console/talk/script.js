@@ -5,11 +5,11 @@ import { mechanismOf } from "../../shared/failover-words.js";
 import { isFinale } from "../../shared/lessons.js";
 import { slideOf } from "../../shared/slides/model.js";
 import { slidePosition } from "../../shared/slides/order.js";
-import { actPosition, currentAct, shownSlide } from "../../shared/story.js";
+import { actPosition, currentAct, markRehearsal, shownSlide } from "../../shared/story.js";
 import { clusterState } from "../../shared/words.js";
 import { cueOf, finaleOf, linesOf, previewOf, slideLinesOf, upcomingCue } from "./cues.js";
 
-/** @import { Audience, Feed } from "../../../../tests/checks/types/api.js" */
+/** @import { Audience, Feed, Story } from "../../../../tests/checks/types/api.js" */
 /** @import { SlideTable } from "../../shared/slides/table.js" */
 /** @typedef {{ notes: import("./cues.js").Notes, slideTable: SlideTable, hasPhones: boolean, audience: Audience | null }} Speaker */
 /**
@@ -20,16 +20,17 @@ import { cueOf, finaleOf, linesOf, previewOf, slideLinesOf, upcomingCue } from "
  * @property {string[]} all the lines of all acts, while the story runs
  * @property {string} upcoming what the room will see next without a press, the number of answers, or ""
  * @property {string} startedAt
- * @property {string | null} brokenAt
+ * @property {string | null} part its name in the running orders; null if the story plays by itself
  */
 
 /** @param {Feed} feed @param {import("../guide/model.js").Room} room @param {Speaker} speaker @returns {Script | null} */
 export function scriptOf(feed, { story, ending, lesson, waits }, { notes, slideTable, hasPhones, audience }) {
   if (ending !== null && isFinale(feed)) {
     // After a reload, the feed may no longer list the story.
-    const startedAt = story !== null && story.id === ending.story ? story.startedAt : ending.beganAt;
-    const { title, lines } = finaleOf(notes, { takeaways: ending.takeaways, waits, lesson });
-    return { title, position: "", lines, all: [], upcoming: "", startedAt, brokenAt: ending.beganAt };
+    const talk = story?.id === ending.story ? story : null, startedAt = talk?.startedAt ?? ending.beganAt;
+    const part = partOf(talk, lesson === null ? "Takeaways" : "Lessons");
+    const { title, lines } = finaleOf(notes, { takeaways: ending.takeaways, waits, lesson, hasPhones });
+    return { title, position: "", lines, all: [], upcoming: "", startedAt, part };
   }
   if (story === null) return null;
 
@@ -38,13 +39,13 @@ export function scriptOf(feed, { story, ending, lesson, waits }, { notes, slideT
   const setup = { hasPhones, clusters: feed.clusters.length, refuses, mechanism: mechanismOf(broken) };
   const upcoming = upcomingCue(notes.cues, act, story);
   const script = {
-    title: TITLES[act],
+    title: markRehearsal(TITLES[act], story),
     position: `, ${actPosition(act, story)}`,
     lines: linesOf(cueOf(notes.cues, act, story), setup),
     all: notes.cues.map((cue) => `**${TITLES[cue.act]}:** ${previewOf(cue, setup).join(" ")}`),
     upcoming: upcoming ? `Next: ${upcoming.sees}` : "",
     startedAt: story.startedAt,
-    brokenAt: story.story.brokenAt,
+    part: partOf(story, shownSlide(story) ?? TITLES[act]),
   };
   const name = shownSlide(story);
   if (name === null) return script;
@@ -52,4 +53,9 @@ export function scriptOf(feed, { story, ending, lesson, waits }, { notes, slideT
   const slide = slideOf(slideTable, name, audience, hasPhones);
   const lines = slideLinesOf(notes.slides, slideTable, story, audience?.experiment, setup);
   return { ...script, position: `, ${slidePosition(story.story)}`, lines, upcoming: slide?.kind === "question" ? slide.foot : "" };
+}
+
+/** @param {Story | null} story @param {string} name */
+function partOf(story, name) {
+  return story?.story.pause === null && !story.story.rehearsal ? name : null;
 }
