@@ -36,6 +36,13 @@ internal static partial class KubectlLines
     public static string MaskContexts(string text, IReadOnlyCollection<string> clusterNames) =>
         Context().Replace(text, context => clusterNames.Contains(context.Value) ? context.Value : "CONTEXT");
 
+    /// <summary>Returns the commands of a line without their context and namespace, for reading and not for copying.</summary>
+    public static string[] SplitWithoutTarget(string line) => Target().Replace(line, "kubectl ").Split("; ");
+
+    /// <summary>Matches <see cref="ClusterConfig.Kubectl"/>, also that of another replica, which may have another context.</summary>
+    [GeneratedRegex(@"kubectl (--context .+? )?-n \S+ ")]
+    private static partial Regex Target();
+
     /// <summary>
     /// Matches the context in <see cref="ClusterConfig.Kubectl"/>. It stops at the end of a line, of a JSON string and of an HTML element,
     /// so that a user's text cannot make it swallow what follows.

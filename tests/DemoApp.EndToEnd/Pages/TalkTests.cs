@@ -27,7 +27,8 @@ public sealed class TalkTests
         var breakCommand = console.Locator(".copy-lines code", new() { HasText = "clusterRecovery" });
         await Expect(breakCommand).ToBeVisibleAsync();
         await console.GetByText("The same with kubectl").ClickAsync();
-        await Expect(console.GetByRole(AriaRole.Timer)).ToHaveTextAsync("0:00");
+        await Expect(console.GetByRole(AriaRole.Timer)).Not.ToHaveTextAsync("0:00");
+        await Expect(console.Locator(".talk-plan")).ToHaveTextAsync("until 1:00");
 
         // A stage that is not signed in says so. On the console, a list that has the focus does not take the clicker's keys.
         // The press is repeated, because the stage may learn later than the console that Healthy is over.
@@ -37,6 +38,7 @@ public sealed class TalkTests
         await Expect(stage.Locator("#slide")).ToContainTextAsync("Predict, by show of hands");
         await console.Keyboard.PressAsync("PageDown");
         await ShowsAsync("Break", "No pod, no quorum, no database.", "Press nothing. Waiting for the pods");
+        await Expect(stage.Locator("#command mark").First).ToContainTextAsync("clusterRecovery");
         await axe.CheckAsync(console, "talk");
 
         // These presses come too early. If one of them queued the failover, the story would not wait in Watch.
@@ -79,6 +81,8 @@ public sealed class TalkTests
         await console.FrameLocator("iframe").Locator(".brand").PressAsync("ArrowRight");
         await ShowsAsync("Fail over", "my cart is still there", "to show the kept connections");
         await TurnAsync("PageDown", "one-connection", "Asking again does not help.", "to show the second result");
+        await Expect(stage.Locator(".connections [data-tone=Silent]")).ToContainTextAsync("demo-clustera");
+        await axe.CheckAsync(stage, "connections");
         // The button skips the remaining slides.
         await console.GetByRole(AriaRole.Button, new() { Name = "Next act" }).ClickAsync();
         await ShowsAsync("Repair", "needs its own recovery", "for the takeaways. That also resets everything.");

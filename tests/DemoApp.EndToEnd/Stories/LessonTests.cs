@@ -95,7 +95,9 @@ public sealed class LessonTests
         var talk = await lab.BeginAsync("""{"kind":"story","pause":"next"}""");
         await Until.SeenAsync(
             "the talk's end", () => lab.AskAsync("", $"/{talk}/next"), answer => answer.Status == HttpStatusCode.Conflict);
-        await Expect(stage.Locator("#way")).ToHaveTextAsync("Next: Lose one pod →");
+        await Expect(console.Locator(".talk-instruction")).ToContainTextAsync("to start Lose one pod");
+        await Expect(stage.Locator("#closing")).ToContainTextAsync("One page has all this");
+        await Expect(stage.Locator("#way")).ToBeHiddenAsync();
 
         await ForwardToAsync("Lose one pod");
         await EndAsync(lab, "Lose one pod");

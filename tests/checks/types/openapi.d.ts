@@ -1016,12 +1016,24 @@ export interface components {
             name: string;
             text: string;
         };
+        ConnectionsView: {
+            hedging?: string | null;
+            served?: (components["schemas"]["PhoneGroup"] | (never | null)) | null;
+            service: string;
+            serving?: (components["schemas"]["DatabaseEnd"] | (never | null)) | null;
+            silent?: (components["schemas"]["DatabaseEnd"] | (never | null)) | null;
+            stuck?: (components["schemas"]["PhoneGroup"] | (never | null)) | null;
+        };
         CountSample: {
             isCut: boolean;
             seconds: number;
             visits: {
                 [key: string]: number;
             };
+        };
+        DatabaseEnd: {
+            cluster: string;
+            text: string;
         };
         DatabaseOutcome: "Replied" | "Refused" | "Silent" | "Failing" | "Unknown";
         DatabaseView: {
@@ -1117,6 +1129,7 @@ export interface components {
             cluster: string;
             code: components["schemas"]["CodeLine"][];
             conclusion?: string | null;
+            connections?: (components["schemas"]["ConnectionsView"] | (never | null)) | null;
             dots: components["schemas"]["ExperimentOutcome"][];
             explanation?: string | null;
             failed: number;
@@ -1124,6 +1137,7 @@ export interface components {
             legend: components["schemas"]["DotLegend"][];
             note?: string | null;
             replied: number;
+            showsCode: boolean;
             slide: string;
         };
         FailPagePod: {
@@ -1469,6 +1483,7 @@ export interface components {
         OutageStatus: {
             act: components["schemas"]["Act"];
             cluster?: string | null;
+            command?: components["schemas"]["TerminalLine"][] | null;
             ended?: boolean;
             ending?: (components["schemas"]["Ending"] | (never | null)) | null;
             guide?: (components["schemas"]["GuideView"] | (never | null)) | null;
@@ -1508,6 +1523,11 @@ export interface components {
             site: string;
             state: components["schemas"]["OrderState"];
             total: number;
+        };
+        PhoneGroup: {
+            count: number;
+            dots: components["schemas"]["ExperimentOutcome"][];
+            text: string;
         };
         PlannedWrite: {
             cluster: string;
@@ -1972,6 +1992,11 @@ export interface components {
             isDone: boolean;
             seconds?: number | null;
             title: string;
+        };
+        TerminalLine: {
+            after?: string;
+            before: string;
+            marked?: string;
         };
         TestdbStatus: "Unknown" | "Serving" | "Refused" | "Silent";
         TimeLimitStatus: "waiting" | "started" | "not needed";

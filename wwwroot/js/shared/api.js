@@ -25,7 +25,10 @@ export function whoAmI() {
   return getJson("/api/v1/me");
 }
 
-/** @typedef {{ startWith: string[], advice?: string | null }} Invitation The OpenAPI document does not describe its endpoint. */
+/**
+ * The OpenAPI document does not describe its endpoint.
+ * @typedef {{ address: string, startWith: string[], advice?: string | null, link?: string | null }} Invitation
+ */
 
 /**
  * Returns the shop's address and the settings that phones still need, or null. `toForm` asks for the form for findings.

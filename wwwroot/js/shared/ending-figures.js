@@ -8,22 +8,33 @@ import { duration } from "./format.js";
 /**
  * Shop downtime comes first, because it is measured with or without a room. The others exist only if attendees made some.
  * @param {Report} report
- * @param {Pick<Ending, "cluster" | "beganAt">} ending
+ * @param {Pick<Ending, "cluster" | "beganAt" | "story">} ending
  * @param {boolean} namesCluster For a screen that does not show the cluster elsewhere. If several failed, it is always named.
  * @returns {Figure[] | null} Null if the report is not about this outage.
  */
-export function endingFigures(report, { cluster, beganAt }, namesCluster = false) {
+export function endingFigures(report, { cluster, beganAt, story }, namesCluster = false) {
   const site = report.sites.find(({ site: name }) => name === cluster);
   if (!site || Date.parse(report.endedAt ?? "") < Date.parse(beganAt)) return null;
   const { total, refused500, silent504 } = site.requests, { replicas } = report;
   const isAmbiguous = report.sites.some((other) => other !== site && other.times?.stoppedAt);
   const label = namesCluster || isAmbiguous ? `shop downtime in ${cluster}` : "shop downtime";
-  const figures = [{ text: downtimeOf(report, site), label }];
-  if (total > 0) figures.push({ text: `${count(refused500 + silent504)} of ${count(total)}`, label: "requests failed" });
+  // In a talk, the shop stays down for as long as the presenter speaks.
+  const figures = [{ text: downtimeOf(report, site), label: story ? `${label}, with the talk's pauses` : label }];
+  if (total > 0) figures.push(requestsFigure(refused500 + silent504, story ? null : total));
   const writesLost = report.headline?.writesLost;
   if (typeof writesLost === "number") figures.push(writesFigure(report, writesLost));
   if (replicas?.incomplete) figures.push({ text: `${replicas.incomplete} of ${replicas.total}`, label: "replicas not fully counted" });
   return figures;
+}
+
+/**
+ * @param {number} failed
+ * @param {number | null} total A talk leaves it out, because it grows until the reset has ended, while the room reads the figure.
+ * @returns {Figure}
+ */
+function requestsFigure(failed, total) {
+  if (total !== null) return { text: `${count(failed)} of ${count(total)}`, label: "requests failed" };
+  return { text: count(failed), label: failed === 1 ? "request failed" : "requests failed" };
 }
 
 /**

@@ -58,7 +58,7 @@ function closed({ address, startWith, advice }) {
 }
 
 /** People type the address from the projector, so a line breaks only before its port or path, or else after a dot of its host. */
-function addressCode(address) {
+export function addressCode(address) {
   const parts = address.replace(/^https?:\/\//, "").replace(/\/$/, "").split(/(?=:\d+(?:\/|$)|\/)/);
   const withBreaks = (part) => part.split(/(?<=\.)/).flatMap((label) => [label, el("wbr")]);
   return el("code", {}, ...parts.map((part) => el("span.whole", {}, ...withBreaks(part))));

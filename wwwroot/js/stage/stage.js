@@ -14,6 +14,7 @@ import { linkWords, pageState } from "../shared/words.js";
 import { createStageActs, NO_SCENE } from "./stage-acts.js";
 import { createStageApplications } from "./stage-applications.js";
 import { createClosing } from "./stage-closing.js";
+import { showCommand } from "./stage-command.js";
 import { createStageDrill } from "./stage-drill.js";
 import { createInvitation } from "./stage-invitation.js";
 import { createStageShop } from "./stage-shop.js";
@@ -67,6 +68,7 @@ function show(feed) {
   if (stale) acts.interrupt("Connection lost", `Retrying. Last update ${duration(staleMs)} ago.`);
   else if (quiz) acts.interrupt(...quiz);
   closing.show(feed, scene);
+  showCommand(part("command"), stale ? null : feed.outage.command);
   showSlide();
   if (!stale) shop.show(feed.clusters);
   showStop(part("stop"), feed.stop);
@@ -77,7 +79,9 @@ function show(feed) {
 function showSlide() {
   // While the cause is hidden, only a presenter's feed has the story. The room's figures still name the experiment's slide.
   const slide = live?.feed.causeHidden && staleMs === null ? audience?.experiment?.slide ?? null : scene.slide;
-  slides.show(slide, audience, hasPhones(invitation.current(), audience));
+  const withPhones = hasPhones(invitation.current(), audience);
+  slides.show(slide, audience, withPhones);
+  closing.showTakeHome(invitation.current(), withPhones);
   invitation.show(slide ?? scene.act, scene.act === "healthy" && part("shop").hidden && part("slide").hidden);
 }
 

@@ -34,6 +34,10 @@ internal sealed record OutageStatus(OutagePhase Phase, Act Act, string? Cluster,
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public GuideView? Guide { get; init; }
 
+    /// <summary>The act's commands, shortened for the stage. It is absent if there are none, and while the cause is hidden.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<TerminalLine>? Command { get; init; }
+
     /// <summary>Whether the API offers the lessons and Start over. It also does at an ending that the screens skip.</summary>
     internal bool IsOver => Screen != Screen.Live || Ending is not null;
 
