@@ -2,6 +2,7 @@ using DemoApp.Redis;
 using DemoApp.Redis.Connections;
 using DemoApp.Redis.Probing;
 using DemoApp.Tests.Features.Shop;
+using DemoApp.Tests.Redis.Errors;
 using Microsoft.Extensions.Logging.Abstractions;
 using Xunit;
 
@@ -28,9 +29,21 @@ public sealed class ConnectTests
         Assert.Null(await ConnectAsync(cluster.Port));
     }
 
-    private static async Task<PingResult?> ConnectAsync(int port)
+    [Fact]
+    [CiTier]
+    public async Task Handshake_SendsNothing_ThatTheShopsAclRefuses()
     {
-        var access = new TestdbAccess($"127.0.0.1:{port}", AccessFiles.None);
+        using var redis = new ConfiguredRedis("--port", "{port}");
+        await redis.ExecuteAsync("ACL", "SETUSER", "shop", "on", ">secret", "~shop:*", "+@read", "+@write", "+@connection", "+info");
+
+        Assert.Null(await ConnectAsync(redis.Port, ",user=shop,password=secret"));
+
+        Assert.Equal(0, (await redis.ExecuteAsync("ACL", "LOG")).Length);
+    }
+
+    private static async Task<PingResult?> ConnectAsync(int port, string credentials = "")
+    {
+        var access = new TestdbAccess($"127.0.0.1:{port}{credentials}", AccessFiles.None);
         var options = new TestdbOptions { Deadline = TimeSpan.FromSeconds(20) };
         await using var connection = new TestdbConnection(access, maxRejections: 1, options, TimeProvider.System, NullLogger.Instance);
         return await connection.ReplaceAsync(TestContext.Current.CancellationToken);

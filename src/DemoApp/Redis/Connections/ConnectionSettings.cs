@@ -6,8 +6,10 @@ namespace DemoApp.Redis.Connections;
 /// <summary>How the library is set up for a connection that is watched, judged and replaced from outside.</summary>
 internal static class ConnectionSettings
 {
-    /// <summary>A request takes one round trip; TCP, TLS and the client's handshake together take six or more.</summary>
-    public static TimeSpan ConnectTimeout(TestdbOptions options) => options.Deadline * 4;
+    private static readonly CommandMap WithoutConfig = CommandMap.Create(["CONFIG"], available: false);
+
+    /// <summary>A request takes one round trip; TCP, TLS and the client's handshake together take eight or more.</summary>
+    public static TimeSpan ConnectTimeout(TestdbOptions options) => options.Deadline * 6;
 
     /// <param name="access">Stays as it is.</param>
     public static ConfigurationOptions Of(ConfigurationOptions access, string clientName, TestdbOptions options)
@@ -21,16 +23,22 @@ internal static class ConnectionSettings
         configuration.BeforeSocketConnect += (endpoint, _, socket) => socket.DisableSynRetriesOnLoopback(endpoint);
         // The deadlines are ours; the library's only bound what a forgotten call may hold.
         // They also count the time in which this process does not run, so a connect gets far more than ours.
-        configuration.ConnectTimeout = (int)(5 * ConnectTimeout(options)).TotalMilliseconds;
+        configuration.ConnectTimeout = (int)(options.Deadline * 20).TotalMilliseconds;
         // The default pause is half of that. Without its given node, a Redis Cluster depends on the library's own reconnects.
-        configuration.ReconnectRetryPolicy = new LinearRetry((int)ConnectTimeout(options).TotalMilliseconds);
+        configuration.ReconnectRetryPolicy = new LinearRetry((int)(options.Deadline * 4).TotalMilliseconds);
         configuration.AsyncTimeout = (int)(options.Deadline * 3).TotalMilliseconds;
         // What its heartbeat would find is found by the probers, and sooner.
         configuration.HeartbeatInterval = options.Deadline * 3;
         // The periodic check sends ROLE, which Redis Enterprise lacks and the shop's ACL refuses. The probers notice a replica.
         configuration.ConfigCheckSeconds = 0;
         configuration.ClientName ??= clientName;
-        // The library counts INFO and CLIENT LIST as admin commands. Its handshake also sends CONFIG GET, which a server may refuse.
+        // The handshake sends one command at a time. Leaving out CLIENT SETINFO and CONFIG GET saves four round trips.
+        configuration.SetClientLibrary = false;
+        if (configuration.CommandMap == CommandMap.Default)
+        {
+            configuration.CommandMap = WithoutConfig;
+        }
+        // The library counts INFO and CLIENT LIST as admin commands.
         configuration.AllowAdmin = true;
         // No pub/sub connection and no keys of the library's own in the workshop's database.
         configuration.ConfigurationChannel = "";

@@ -15,8 +15,12 @@ internal static class FailFastConnector
         ConnectionMultiplexer? refused = null;
         settings.ConnectionAttemptCompleted += (sender, attempt) =>
         {
-            // The library ends a connect by itself if the password or the certificate is rejected.
-            if (attempt is { SequenceNumber: 1, IsSuccess: false, FailureType: not ConnectionFailureType.AuthenticationFailure })
+            // The library ends a connect by itself if the password is rejected, and goes on if the server needs none.
+            var isAboutPassword = attempt is
+            {
+                Stage: ConnectionAttemptStage.Handshake, FailureType: ConnectionFailureType.AuthenticationFailure,
+            };
+            if (attempt is { SequenceNumber: 1, IsSuccess: false } && !isAboutPassword)
             {
                 refused = sender as ConnectionMultiplexer;
                 refusal.TrySetResult(attempt);

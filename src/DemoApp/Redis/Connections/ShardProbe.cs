@@ -43,24 +43,6 @@ internal static class ShardProbe
         static bool Owns(ClusterNode primary, int slot) => primary.Slots.Any(range => range.From <= slot && slot <= range.To);
     }
 
-    /// <summary>Returns whether the user's ACL keeps the library from finding the other nodes, which it then calls unreachable.</summary>
-    public static async Task<bool> HidesNodesAsync(IDatabase database)
-    {
-        if (!IsCluster(database) || database.Multiplexer.GetServers().Any(server => server.ClusterConfiguration is not null))
-        {
-            return false;
-        }
-        try
-        {
-            await database.ExecuteAsync("CLUSTER", "NODES");
-            return false;
-        }
-        catch (Exception error) when (error is RedisException or RedisCommandException or TimeoutException)
-        {
-            return error.Message.StartsWith("NOPERM", StringComparison.Ordinal);
-        }
-    }
-
     /// <summary>Returns whether the server replies MOVED for any key. The library would hide that by following it.</summary>
     /// <param name="settings">Must have a password, and no TLS.</param>
     /// <returns>False if it serves every key. Null if that is unknown, because it is down or replies with other errors.</returns>

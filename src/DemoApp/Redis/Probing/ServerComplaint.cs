@@ -54,10 +54,11 @@ internal static class ServerComplaint
 
     public static PingResult MissingShard { get; } = Answers(TestdbStatus.Silent, "one of its shards does not", NeedPrimaries);
 
-    public static PingResult HiddenNodes { get; } = Of("NOPERM")!.Value with
+    public static PingResult Redirect { get; } = Of("MOVED")!.Value;
+
+    public static PingResult UnreachableNode { get; } = Redirect with
     {
-        Detail = "answers, but does not allow this user to list the nodes of its Redis Cluster (NOPERM)",
-        Remedy = "Add these rules to the user's ACL on every node: +cluster|nodes +cluster|slots",
+        Detail = "answers, but redirects to an address that is not reachable (MOVED)",
     };
 
     public static PingResult MissingDatabase { get; } = Of("ERR DB index")!.Value;
@@ -78,7 +79,7 @@ internal static class ServerComplaint
     };
 
     public static PingResult RuledOutNode(string rule) =>
-        Of("MOVED")!.Value with { Detail = $"answers, but redirects to a node that {rule} rules out (MOVED)" };
+        Redirect with { Detail = $"answers, but redirects to a node that {rule} rules out (MOVED)" };
 
     public static PingResult ForeignKey(string key) => Answers(
         TestdbStatus.Refused, $"its key {key} has data that DemoApp has not written",
@@ -117,21 +118,11 @@ internal static class ServerComplaint
         return null;
     }
 
-    /// <summary>
-    /// Recognizes the same errors in an exception of StackExchange.Redis. The library has its own messages for them, because it sends no
-    /// write to a replica, and follows a MOVED by itself.
-    /// </summary>
+    /// <summary>Recognizes READONLY in an exception of StackExchange.Redis, which sends no write to a replica.</summary>
     public static PingResult? OfLibrary(string message)
     {
-        if (message.Contains("not eligible for replica", StringComparison.Ordinal)
-            || message.Contains("cannot be issued to a replica", StringComparison.Ordinal))
-        {
-            return Of("READONLY");
-        }
-        if (message.Contains("serving hashslot", StringComparison.Ordinal))
-        {
-            return Of("MOVED")!.Value with { Detail = "answers, but redirects to an address that is not reachable (MOVED)" };
-        }
-        return null;
+        var isReplica = message.Contains("not eligible for replica", StringComparison.Ordinal)
+            || message.Contains("cannot be issued to a replica", StringComparison.Ordinal);
+        return isReplica ? Of("READONLY") : null;
     }
 }

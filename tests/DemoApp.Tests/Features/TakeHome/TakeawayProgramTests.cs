@@ -27,8 +27,9 @@ public sealed class TakeawayProgramTests : IDisposable
         using var redis = new RedisServer();
         using var service = new SpreadingService(((IPEndPoint)silent.LocalEndpoint).Port, redis.Port);
         await File.WriteAllTextAsync(Path.Combine(folder.FullName, "takeaway.cs"), FindCode("#:package"), Ct);
-        var build = await RunAsync("dotnet", "build", "takeaway.cs", "--output", "out", "--disable-build-servers", "-warnaserror");
+        var build = await RunAsync("dotnet", "build", "takeaway.cs", "--output", "out", "--disable-build-servers");
         Assert.True(build.ExitStatus.ExitCode == 0, build.StandardOutput);
+        Assert.DoesNotContain(": warning ", build.StandardOutput, StringComparison.Ordinal);
 
         var results = await Task.WhenAll(
             RunAsync("dotnet", "out/takeaway.dll", $"127.0.0.1:{service.Port}"),

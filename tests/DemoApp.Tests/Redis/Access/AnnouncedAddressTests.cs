@@ -59,17 +59,13 @@ public sealed class AnnouncedAddressTests
 
     [Fact]
     [CiTier]
-    public async Task Cluster_WhoseUserMayNotListItsNodes_NamesThePermission_WhichIsEnough()
+    public async Task Cluster_WhoseUserMayNotListItsNodes_IsServedThroughRedirects()
     {
         using var cluster = await RedisCluster.StartAsync();
         await AllowAsync("on", ">secret", "~shop:*", "+@read", "+@write", "+@connection", "+info");
         await using var shop = await ShopHost.StartAsync(
             cluster.Port, ("Clusters:0:Testdb", $"redis://shop:secret@127.0.0.1:{cluster.Port}"));
 
-        var health = await Until.SeenAsync("a remedy", () => shop.Monitor["site-a"], seen => seen.Remedy is not null);
-        Assert.EndsWith(": +cluster|nodes +cluster|slots", health.Remedy, StringComparison.Ordinal);
-
-        await AllowAsync("+cluster|nodes", "+cluster|slots");
         await shop.UntilAsync(TestdbStatus.Serving);
         Assert.Equal(HttpStatusCode.OK, (await shop.GetAsync("/")).Status);
 

@@ -153,7 +153,7 @@ public sealed class ErrorsOfTheDatabaseTests
     [Fact]
     public async Task Redirect_ToADeadNode_IsSaid()
     {
-        using var server = new MisbehavingServer(command => command is "PING" or "ECHO" or "INFO" or "CLIENT" ? null : "-MOVED 866 127.0.0.1:1\r\n");
+        using var server = new MisbehavingServer(command => command is "HGETALL" or "ZADD" or "ZRANGE" ? "-MOVED 866 127.0.0.1:1\r\n" : null);
         await using var shop = await StartAsync($"127.0.0.1:{server.Port}");
         await SaysAsync(shop, NotReachable, TestdbStatus.Refused, "redirects to");
     }

@@ -15,7 +15,7 @@ namespace DemoApp.Tests.Redis.Probing;
 [CiTier]
 public sealed class MissingShardTests
 {
-    /// <summary>Connecting to a cluster with a stopped node lasts four deadlines, and these tests wait for several such attempts.</summary>
+    /// <summary>The library connects again after four deadlines, and these tests wait for several such attempts.</summary>
     private static readonly (string, string?) ShortConnect = ("Testdb:Deadline", "2s");
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
