@@ -207,6 +207,21 @@ public sealed class FaultProxyTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Writes_StoreAnId_OnlyIfTheServerSaysThatTheyNeedMemory_AndHasRunThem()
+    {
+        using var client = await Client.ConnectAsync(proxy.Port);
+        var id = RequestToken.Create(1);
+
+        await client.AskAsync(
+            10, $"ZADD added 1 {id}", $"ZREM added {id}", $"EVAL redis.call('SADD',KEYS[1],ARGV[1]) 1 scripted {id}",
+            $"EVAL redis.call('SREM',KEYS[1],ARGV[1]) 1 unscripted {id}", $"PUBLISH news {id}", $"LPUSHX missing {id}",
+            "MULTI", $"SET first {id} NX", $"SET first {id} NX", "EXEC");
+
+        var writes = log.Read(default).SelectMany(exchange => exchange.KeyWrites);
+        Assert.Equal(["added", "scripted", "first"], writes.Where(write => write.Stored.Contains(1)).Select(write => write.Pattern));
+    }
+
+    [Fact]
     public async Task Scripts_AreGoneForClients_ButStayOnTheServer()
     {
         using Client client = await Client.ConnectAsync(proxy.Port), direct = await Client.ConnectAsync(serverPort);

@@ -1,5 +1,6 @@
 using DemoApp.Tester.Learning;
 using DemoApp.Tester.Requests;
+using DemoApp.Tester.Verdicts;
 using DemoApp.Tester.Wire;
 using Xunit;
 
@@ -51,6 +52,37 @@ public sealed class ProbesTests
     }
 
     [Fact]
+    public void Acknowledgement_OfAStreamsEntry_IsNotToldToCarryAnId()
+    {
+        var ledger = Learn("POST", number => number % 2 == 0 ? "SET order" : "SET order, XACK jobs");
+        var baseline = new Baseline([], [new(Url, [200])]) { Ledger = ledger };
+        var seen = new Observation(Scenario.All[0], new(["app"]), baseline, default, default, default, [], []);
+
+        Assert.Equal(
+            "Not checked: XACK jobs, which names a stream's entries, and cannot carry the {id}. "
+            + "That can hide the lost writes of up to 0 requests.\nIf it matters, look for pending entries with --check and XPENDING.",
+            new CoverageRules(new(seen)).Describe().Last().Text);
+    }
+
+    /// <summary>One write of the watch leaves out the id of the request before it.</summary>
+    [Theory]
+    [InlineData(0.02, "")]
+    [InlineData(0.3, "cart")]
+    public void Key_ThatLosesAnIdWhileHealthy_StillGrows_OnlyIfTheTwoRequestsOverlapped(double latency, string keys)
+    {
+        var requests = CreateRequests(latency);
+        var contents = new KeyContents();
+        var exchanges = requests.ConvertAll(request =>
+        {
+            long[] ids = [.. requests.Select(other => other.Number).Where(id => id <= request.Number && (id != 6 || request.Number == 6))];
+            var write = Parse("SET cart", request.StartedAt, request.Number);
+            return contents.Apply(write with { Tokens = ids, KeyWrites = [new(KeyEffect.Replace, "cart", 1) { ValueTokens = ids }] });
+        });
+
+        Assert.Equal(keys, string.Join(' ', Learn("POST", requests, exchanges).GrowingKeys));
+    }
+
+    [Fact]
     public void Url_ThatFailsAllItsProbes_StopsTheTest()
     {
         RequestSample failed = new(Url, 1, default) { EndedAt = TimeSpan.Zero, Status = 500 };
@@ -75,13 +107,23 @@ public sealed class ProbesTests
     }
 
     /// <summary>The watch has 15 requests, and the three probes follow a second apart.</summary>
+    private static List<RequestSample> CreateRequests(double latency) =>
+    [
+        .. Enumerable.Range(0, 18).Select(number => (Number: number, At: Seconds(number < 15 ? number * 0.2 : number - 10)))
+            .Select(start => new RequestSample(Url, start.Number, start.At) { EndedAt = start.At + Seconds(latency), Status = 200 }),
+    ];
+
     private static Ledger Learn(string method, Func<int, string> getCommands)
     {
-        var requests = Enumerable.Range(0, 18).Select(number => (Number: number, At: Seconds(number < 15 ? number * 0.2 : number - 10)))
-            .Select(start => new RequestSample(Url, start.Number, start.At) { EndedAt = start.At + Seconds(0.02), Status = 200 }).ToList();
+        var requests = CreateRequests(latency: 0.02);
         var exchanges = requests.SelectMany(request => getCommands((int)request.Number).Split(", ")
             .Select((line, index) => Parse(line, request.StartedAt + Seconds(0.001 * index), request.Number)))
             .OrderBy(exchange => exchange.SentAt).ToList();
+        return Learn(method, requests, exchanges);
+    }
+
+    private static Ledger Learn(string method, List<RequestSample> requests, List<Exchange> exchanges)
+    {
         var writes = exchanges.Select(exchange => exchange.Activity).Distinct()
             .Select(write => new Expectation(write) { IsPrompted = true });
         var options = new AppTestOptions(["app"]) { Requests = new([Url]) { Method = new(method) } };

@@ -48,11 +48,11 @@ public sealed class RecordedRuleTests
 
     [Theory]
     [InlineData("store", UrlWithId, "writes each {id}.*PASS(?!.*Written)")]
-    [InlineData("store broken", UrlWithId, @"FAIL.*\n +(19|20|21) of \d+ accepted writes were lost")]
+    [InlineData("store broken", UrlWithId, @"FAIL.*\n +(19|20|21) accepted writes were lost")]
     [InlineData("cache", UrlWithId, "^The requests' {id} does not show in a write")]
     [InlineData("outbox", UrlWithId, "PASS.*Written although the request failed: (19|20|21) requests(?!.*twice)")]
     [InlineData("outbox broken", UrlWithId, "PASS.*Written twice: (19|20|21) requests")]
-    [InlineData("store", Url, "PASS(?!.*(missing|more write)).*Followed by the total: RPUSH jobs")]
+    [InlineData("store", Url, "PASS(?!.*(missing|more write)).*Only counted: RPUSH jobs")]
     [InlineData("store broken", Url, "NOT JUDGED.*Doubt: Writes are missing: at least (1[7-9]|2[01]) requests succeeded without RPUSH")]
     [InlineData("outbox", Url, @"PASS.*Redis got (19|20|21) more writes \(RPUSH jobs\) than there were successful requests")]
     public Task Writes_AreComparedWithTheRequests(string app, string url, string result) => AssertAsync(result, app, "outage", url);

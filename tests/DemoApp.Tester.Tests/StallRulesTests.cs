@@ -69,7 +69,7 @@ public sealed class StallRulesTests
     {
         var result = Decide(Wait(VerdictTests.Observe("+?....|+++"), request: 1, seconds: 3) with { ExitCode = 1 }, -3, 0);
 
-        Assert.Equal("The application exited with code 1.", Assert.Single(result.Failures));
+        Assert.StartsWith("The application exited with code 1.\n", Assert.Single(result.Failures), StringComparison.Ordinal);
         Assert.Matches("^The test itself stalled for 3.0 s, which does not account", Assert.Single(result.FailureNotes));
     }
 

@@ -44,4 +44,24 @@ public sealed class TimeoutAdviceTests
 
         Assert.Matches(advice, given);
     }
+
+    [Theory]
+    [InlineData("SE.Redis", true, "ConnectionStrings__redis={address},OPTIONS")]
+    [InlineData("redis-py", true, "REDIS_URL={url}?OPTIONS")]
+    [InlineData("SE.Redis", false, null)]
+    [InlineData("ioredis", true, null)]
+    public void Advice_ForATimeout_SaysIfTheTestsAddressMayHaveReplacedIt(string library, bool isUnseen, string? variable)
+    {
+        var seen = new Observation(Scenario.All[0], new(["app"]), new([], []), TimeSpan.Zero, Silence, Silence, [], [])
+        {
+            Library = ClientLibrary.Find(library),
+            Modes = [(TimeSpan.Zero, ProxyMode.Silent)],
+            MayHaveReplacedOptions = isUnseen,
+        };
+
+        var given = new Advice(seen).ForLongWait()!.Split('\n').SingleOrDefault(line => line.Contains("--env", StringComparison.Ordinal));
+
+        var expected = $"The test has replaced your address without seeing it. If it has options, repeat them in --env '{variable}'.";
+        Assert.Equal(variable is null ? null : expected, given);
+    }
 }

@@ -42,6 +42,7 @@ internal sealed record ClientLibrary(string Reported, string Name, string Timeou
             TimeoutChecks = "HeartbeatInterval = TimeSpan.FromMilliseconds(100)",
             Fallback = "In a .NET cache, HybridCache does that, and IDistributedCache does not.",
             Page = "docs/aspnet-core.md",
+            AddressWithOptions = "ConnectionStrings__redis={address},OPTIONS",
             Sentinel = new("syncTimeout=400,asyncTimeout=400,abortConnect=false", null, null, null),
         },
         new("ioredis", "ioredis",
@@ -69,6 +70,7 @@ internal sealed record ClientLibrary(string Reported, string Name, string Timeou
             Reconnect: "retry=Retry(NoBackoff(), 0)",
             DeadConnections: "socket_timeout=1, retry=Retry(NoBackoff(), 0)")
         {
+            AddressWithOptions = "REDIS_URL={url}?OPTIONS",
             Sentinel = new(
                 Timeout: "socket_timeout=1, retry=Retry(NoBackoff(), 0)",
                 HungMaster: "socket_timeout=1, retry=Retry(NoBackoff(), 0)",
@@ -105,6 +107,9 @@ internal sealed record ClientLibrary(string Reported, string Name, string Timeou
 
     /// <summary>The page of the manual that shows these settings in a whole service; null if there is none.</summary>
     public string? Page { get; private init; }
+
+    /// <summary>The value of <c>--env</c> that puts its timeouts into its address; null if they usually are in code.</summary>
+    public string? AddressWithOptions { get; private init; }
 
     /// <param name="library">The reported name, followed by the version.</param>
     public static ClientLibrary Find(string? library) =>

@@ -75,8 +75,11 @@ internal sealed record Baseline(IReadOnlyList<Expectation> Expectations, IReadOn
     /// <summary>A write that answers nil or 0, such as a lock's failed attempt, adds nothing to an earlier one.</summary>
     public static IEnumerable<KeyValuePair<(long Token, string Command), int>> CountTokenWrites(IEnumerable<Exchange> exchanges) =>
         exchanges.Where(exchange => exchange is { WasApplied: true, IsEmpty: false })
-            .SelectMany(write => write.Tokens.Select(token => (Token: token, write.Activity.Command)))
+            .SelectMany(write => write.Tokens.Except(write.KeyWrites.SelectMany(key => key.WrittenBack))
+                .Select(token => (Token: token, write.Activity.Command)))
             .CountBy(write => write);
+
+    public bool IsAccepted(RequestSample request) => Urls.Any(url => url.Url == request.Url && url.IsAccepted(request));
 
     public bool IsPrompted(Exchange exchange) => Expectations.Any(expected => expected.IsPrompted && expected.Matches(exchange));
 
@@ -114,6 +117,8 @@ internal sealed record Baseline(IReadOnlyList<Expectation> Expectations, IReadOn
                 Activity = byWord.Key,
                 IsPrefix = true,
                 Except = [],
+                // Before the new process has sent anything, nothing shows that the name has changed.
+                LearnedName = exchanges is [] && byWord.Count() == 1 ? byWord.First().Name : null,
                 Count = byWord.Sum(expected => expected.Count),
                 Readers = Readers.Join([.. byWord.Select(expected => expected.Readers)]),
                 Interval = byWord.Max(expected => expected.Interval),

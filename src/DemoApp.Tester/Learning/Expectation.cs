@@ -61,8 +61,13 @@ internal sealed record Expectation(Activity Activity, bool IsPrefix = false)
 
     public ActivityKind Kind => Activity.Kind;
 
-    /// <summary>The channel of a subscription, or else the command and its key.</summary>
-    public string Name
+    /// <summary>Its name before its target was cut to a prefix; null if the prefix names it.</summary>
+    public string? LearnedName { get; init; }
+
+    public string Name => LearnedName ?? Pattern;
+
+    /// <summary>The channel of a subscription, or else the command and its key, with <c>*</c> for what may vary.</summary>
+    public string Pattern
     {
         get
         {

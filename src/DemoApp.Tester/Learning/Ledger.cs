@@ -29,6 +29,9 @@ internal enum Excuse
 /// <summary>Why neither an <c>{id}</c> nor a total shows the loss of a write.</summary>
 internal enum BlindSpot
 {
+    /// <summary>It names entries of a stream, as XACK does, and so can carry no <c>{id}</c>.</summary>
+    StreamEntries,
+
     /// <summary>It comes from a <c>--worker</c>.</summary>
     Worker,
 
@@ -49,9 +52,14 @@ internal sealed record Ledger(
 {
     public static readonly Ledger Empty = new([], [], []);
 
+    /// <summary>The patterns of the keys that gather several requests' ids, and to which the healthy writes only ever added.</summary>
+    public IReadOnlyList<string> GrowingKeys { get; init; } = [];
+
     /// <summary>Puts other expectations in place of those that it names.</summary>
-    public Ledger Replace(Func<Expectation, Expectation> replace) => new(
-        [.. Entries.Select(entry => entry with { Write = replace(entry.Write) })],
-        [.. Excused.Select(excused => excused with { Write = replace(excused.Write) })],
-        [.. Unfollowed.Select(unfollowed => unfollowed with { Write = replace(unfollowed.Write) })]);
+    public Ledger Replace(Func<Expectation, Expectation> replace) => this with
+    {
+        Entries = [.. Entries.Select(entry => entry with { Write = replace(entry.Write) })],
+        Excused = [.. Excused.Select(excused => excused with { Write = replace(excused.Write) })],
+        Unfollowed = [.. Unfollowed.Select(unfollowed => unfollowed with { Write = replace(unfollowed.Write) })],
+    };
 }

@@ -9,6 +9,9 @@ internal sealed record TokenTrail(int Count, bool IsSurelyOwn, bool FollowsJob)
     /// <summary>Fewer ids may be a coincidence.</summary>
     private const int MinTokens = 3;
 
+    /// <summary>The patterns of the keys under which the write stored each id. It has none if it publishes or removes.</summary>
+    public IReadOnlyList<string> Keys { get; init; } = [];
+
     /// <summary>Returns null if the write lacks an id that has had as much time to arrive as the slowest one took.</summary>
     /// <param name="traces">Those of the URL's successful requests, in their order.</param>
     /// <param name="from">The start of the watch. Before it, the write may not have begun yet.</param>
@@ -34,7 +37,13 @@ internal sealed record TokenTrail(int Count, bool IsSurelyOwn, bool FollowsJob)
             return null;
         }
         var count = complete.Select(trace => writes[trace].Count).Distinct().ToList() is [var usual] ? usual : 1;
-        return new(count, arrived.Exists(trace => trace.IsSurelyOwn(writes[trace][0])), followsJob);
+        return new(count, arrived.Exists(trace => trace.IsSurelyOwn(writes[trace][0])), followsJob)
+        {
+            Keys = [.. complete.Select(FindKeys).Aggregate((common, keys) => common.Intersect(keys)).Distinct()],
+        };
+
+        IEnumerable<string> FindKeys(RequestTrace trace) => writes[trace].SelectMany(exchange => exchange.KeyWrites)
+            .Where(key => key.Stored.Contains(trace.Request.Number)).Select(key => key.Pattern);
 
         TimeSpan? GetStart(RequestTrace trace) => followsJob ? trace.TakenAt : trace.Request.EndedAt;
     }

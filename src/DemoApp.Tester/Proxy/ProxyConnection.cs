@@ -232,6 +232,7 @@ internal sealed class ProxyConnection(Socket socket, int worker, FaultProxy prox
         conversation.OnRequest(command, new(!isSilent, isWrite, scripts.Pops(command), tokens, error, scripts.Pushes(command))
         {
             ScriptWrites = scripts.FindWrites(command),
+            KeyWrites = isWrite ? new KeyWriteParser(command, time.GetUtcNow()).Parse(scripts.MayStore(command)) : [],
         });
 
         if (error is { OnlyIfScriptWrites: false })

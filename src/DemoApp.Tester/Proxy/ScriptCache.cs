@@ -64,6 +64,11 @@ internal sealed partial class ScriptCache(CommandFlags flags)
         return !isAllowed && !source.Shebang.Contains("no-writes", StringComparison.Ordinal);
     }
 
+    /// <summary>Whether it may put something into a key. The commands that only remove or expire need no memory.</summary>
+    public bool MayStore(RedisCommand command) => FindWrites(command) is [_, ..] calls
+        ? calls.Any(call => flags.Has(call, CommandFlags.NeedsMemory) && !RedisCommand.IsUpkeep(call))
+        : MayHave(command, CommandFlags.NeedsMemory) && !RedisCommand.IsUpkeep(command.Name);
+
     /// <summary>Whether it runs a script whose source names a command that takes an element from a queue.</summary>
     public bool Pops(RedisCommand command) => GetWords(command).Any(RedisCommand.IsPop);
 

@@ -7,7 +7,7 @@ namespace DemoApp.Tester.Verdicts;
 
 /// <summary>
 /// Says what the wire shows of a failure's cause, then the behaviour that is needed, and last a proved setting if there is one.
-/// It gives no advice where the wire shows no cause.
+/// Except for an exit, it gives no advice where the wire shows no cause.
 /// </summary>
 internal sealed class Advice(Observation seen)
 {
@@ -29,7 +29,7 @@ internal sealed class Advice(Observation seen)
     /// <summary>Node.js reports this only in its last output: as the line that throws, and as the heading of a second stack.</summary>
     private bool HasUnhandledErrorEvent => seen.LastOutput.Any(line => line.Contains(" 'error' event", StringComparison.Ordinal));
 
-    public string? ForExit()
+    public string ForExit()
     {
         if (HasUnhandledErrorEvent)
         {
@@ -40,7 +40,11 @@ internal sealed class Advice(Observation seen)
         {
             return Supervisor;
         }
-        return seen.Scenario.StartsApplication ? Say("It must start without Redis, and connect later.", settings.ColdStart) : null;
+        if (seen.Scenario.StartsApplication)
+        {
+            return Say("It must start without Redis, and connect later.", settings.ColdStart);
+        }
+        return "An error from Redis must not end the process. Catch it around each call, also in background tasks, and try again later.";
     }
 
     public string? ForWorker(Recovery late)
@@ -96,6 +100,15 @@ internal sealed class Advice(Observation seen)
     {
         var advice = Say("When a call to Redis fails, the request must go on without Redis.", settings.Fallback);
         return seen.Scenario.StartsApplication ? Say("It must listen without waiting for its first connection to Redis.", advice) : advice;
+    }
+
+    /// <param name="write">The name of the command that has erased the ids.</param>
+    public static string ForErasure(string write, IEnumerable<Erasure> erasures)
+    {
+        var needed = erasures.Any(erasure => erasure.IsTotal)
+            ? "When a read fails, the request must fail too. It must not take the key for empty, and write that back."
+            : "A write must not put back an old value, as overlapping requests and late retries do.";
+        return $"{needed}\nRPUSH, SADD and HSET add an item without a read. If these ids may be lost, add --ignore '{write}'.";
     }
 
     public string ForReplica() => Say("The client must replace each connection that leads to a replica.", settings.ReadOnly);

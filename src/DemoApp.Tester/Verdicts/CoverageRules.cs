@@ -28,6 +28,7 @@ internal sealed class CoverageRules(RecoveryStatus status)
 
     private static string Explain(BlindSpot reason) => reason switch
     {
+        BlindSpot.StreamEntries => "which names a stream's entries, and cannot carry the {id}",
         BlindSpot.Worker => "which a worker sends without each request's {id}",
         BlindSpot.SharedPort => "which may be a worker's, and lacks the {id}",
         BlindSpot.Background => "which is also sent while no request runs, and lacks the {id}",
@@ -39,13 +40,13 @@ internal sealed class CoverageRules(RecoveryStatus status)
         var unfollowed = ledger.Unfollowed.Select(write => write.Write).ToList();
         var byToken = ledger.Entries.Where(entry => entry.Trail is not null).Select(entry => entry.Write).Except(unfollowed).ToList();
         var totals = status.Writes.Totals.Where(total => !unfollowed.Contains(total.Write)).ToList();
-        List<string> sentences = byToken is [] ? [] : [$"Followed by {{id}}: {Name(byToken)}."];
+        List<string> sentences = byToken is [] ? [] : [$"Checked by {{id}}: {Name(byToken)}."];
         if (totals is not [])
         {
             var tolerance = totals.Max(total => total.FindTolerance(FindReturn(total.Write)));
             var each = totals.Count > 1 ? " each" : "";
             var hidden = tolerance == 0 ? "" : $", which can hide up to {Wording.Count(tolerance, "lost write")}{each}";
-            sentences.Add($"Followed by the total: {Name(totals.Select(total => total.Write))}{hidden}.");
+            sentences.Add($"Only counted: {Name(totals.Select(total => total.Write))}{hidden}.");
         }
         return string.Join(' ', sentences);
     }
@@ -62,10 +63,14 @@ internal sealed class CoverageRules(RecoveryStatus status)
     {
         var backAt = writes.Max(FindReturn);
         var atRisk = seen.Baseline.Urls.Sum(url => seen.GetRequests(url).Count(sent => url.IsAccepted(sent) && sent.StartedAt <= backAt));
-        var remedy = writes.Key == BlindSpot.SharedPort && seen.Options.Workers is []
-            ? "If it matters, let it carry the request's {id}, or start the worker with --worker."
-            : "If it matters, let it carry the request's {id}, or verify it with --check.";
-        return $"Not followed: {Name(writes)}, {Explain(writes.Key)}. "
+        var remedy = writes.Key switch
+        {
+            BlindSpot.StreamEntries => "If it matters, look for pending entries with --check and XPENDING.",
+            BlindSpot.SharedPort when seen.Options.Workers is [] =>
+                "If it matters, let it carry the request's {id}, or start the worker with --worker.",
+            _ => "If it matters, let it carry the request's {id}, or verify it with --check.",
+        };
+        return $"Not checked: {Name(writes)}, {Explain(writes.Key)}. "
             + $"That can hide the lost writes of up to {Wording.Count(atRisk, "request")}.\n{remedy}";
     }
 

@@ -63,7 +63,7 @@ internal sealed class JobRules(Observation seen)
         var channels = seen.Baseline.Expectations.Where(expected => expected.Kind == ActivityKind.Subscription).ToList();
         var messages = seen.Exchanges
             .Where(exchange => exchange is { IsPublish: true, Succeeded: true } && channels.Exists(
-                channel => FileSystemName.MatchesSimpleExpression(channel.Name, exchange.Activity.Target, ignoreCase: false)))
+                channel => FileSystemName.MatchesSimpleExpression(channel.Pattern, exchange.Activity.Target, ignoreCase: false)))
             .ToList();
         var lost = messages.Where(message => message.IsEmpty).Sum(message => message.Count);
         return lost == 0 ? null : new($"{lost} of {messages.Sum(message => message.Count)} published messages reached no subscriber.");

@@ -54,6 +54,7 @@ internal sealed class Judge(RecoveryStatus status)
     private IEnumerable<(string Problem, string? Advice)> FailedRequests =>
     [
         .. status.Writes.FindLost().Select(problem => (problem, (string?)null)),
+        .. status.Writes.Erasures.FindLost(),
         .. Statuses.Values.Select(url => url.FindUnserved()).OfType<string>().Select(problem => (problem, Advice.ForUnserved())),
     ];
 

@@ -20,11 +20,15 @@ internal sealed class LedgerRules
 
     public IReadOnlyList<TotalRules> Totals { get; }
 
-    public bool IsBalanced => urls.TrueForAll(url => url.IsBalanced) && Totals.All(total => total.IsBalanced);
+    public ErasureRules Erasures => field ??= new(seen);
+
+    public bool IsBalanced => urls.TrueForAll(url => url.IsBalanced) && Totals.All(total => total.IsBalanced) && Erasures.IsBalanced;
 
     /// <summary>Whether only the latest requests leave a total open. Their writes can hide a small loss, so they must pause.</summary>
     public bool NeedsPause =>
         seen.PausedAt is null && Totals.Any(total => !total.IsBalanced) && Totals.All(total => total.Missing == 0) && !FindLost().Any();
+
+    public static string CountLost(int count) => count == 1 ? "1 accepted write was lost" : $"{count} accepted writes were lost";
 
     public IEnumerable<string> FindLost() => urls.Select(url => url.FindLost()).OfType<string>();
 

@@ -29,6 +29,9 @@ internal sealed record Observation(
 
     public ClientLibrary Library { get; init; } = ClientLibrary.Unknown;
 
+    /// <summary>Whether the test has set its address without finding a value of the user's, whose options it would have kept.</summary>
+    public bool MayHaveReplacedOptions { get; init; }
+
     /// <summary>The application's, if it has exited.</summary>
     public int? ExitCode { get; init; }
 
@@ -73,6 +76,9 @@ internal sealed record Observation(
     /// <summary>The old master becomes the replica, so an application that reads from replicas is right to read there.</summary>
     public bool IsOnOldMaster(Exchange exchange) => exchange.Node == Failover?.OldNode
         && !(Baseline.ReadsFromReplica && exchange is { IsWrite: false, Activity: { IsLasting: false, Command: not "PUBLISH" } });
+
+    /// <summary>Whether only the old master got the write, because its replica had left.</summary>
+    public bool IsUnreplicated(Exchange write) => IsOnOldMaster(write) && write.SentAt > Failover!.ReplicaLeftAt;
 
     public List<RequestSample> GetRequests(UrlBaseline url) => [.. Requests.Where(request => request.Url == url.Url)];
 

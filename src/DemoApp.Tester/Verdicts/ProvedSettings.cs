@@ -14,7 +14,7 @@ internal sealed class ProvedSettings(Observation seen)
     private readonly Framework? framework = Framework.Find(seen.Baseline);
     private readonly bool hasTimeout = new TimeoutRules(seen).Find() is not null;
 
-    public string? Timeout => Choose(ClientTimeout, framework?.Timeout, Library.Sentinel?.Timeout);
+    public string? Timeout => AddUnseenOptions(Choose(ClientTimeout, framework?.Timeout, Library.Sentinel?.Timeout));
 
     public string? TimeoutChecks => Choose(Library.TimeoutChecks);
 
@@ -22,15 +22,16 @@ internal sealed class ProvedSettings(Observation seen)
 
     public string? Reconnect => Choose(Library.Reconnect, framework?.Reconnect);
 
-    public string? DeadConnection => Choose(UnlessInPlace(Library.DeadConnections), hasTimeout ? null : framework?.Timeout);
+    public string? DeadConnection =>
+        AddUnseenOptions(Choose(UnlessInPlace(Library.DeadConnections), hasTimeout ? null : framework?.Timeout));
 
     public string? DeadWorker => Choose(null, framework?.DeadConnections);
 
-    public string? DeadSubscriber => Choose(Library.Subscriber, framework?.DeadConnections);
+    public string? DeadSubscriber => AddUnseenOptions(Choose(Library.Subscriber, framework?.DeadConnections));
 
     public string? ReadOnly => Choose(Library.ReadOnly);
 
-    public string? ColdStart => Choose(Library.ColdStart);
+    public string? ColdStart => AddUnseenOptions(Choose(Library.ColdStart));
 
     public string? HungMaster => Choose(null, onSentinel: UnlessInPlace(Library.Sentinel?.HungMaster));
 
@@ -47,6 +48,16 @@ internal sealed class ProvedSettings(Observation seen)
     /// </summary>
     private string? UnlessInPlace(string? setting) =>
         hasTimeout && setting?.StartsWith(Library.Timeout, StringComparison.Ordinal) is true ? null : setting;
+
+    /// <summary>The user may have this setting already, in an address that the test has replaced without seeing it.</summary>
+    private string? AddUnseenOptions(string? advice)
+    {
+        if (advice is null || framework is not null || !seen.MayHaveReplacedOptions || Library.AddressWithOptions is not { } variable)
+        {
+            return advice;
+        }
+        return $"{advice}\nThe test has replaced your address without seeing it. If it has options, repeat them in --env '{variable}'.";
+    }
 
     private string? Choose(string? forClient, string? forFramework = null, string? onSentinel = null)
     {

@@ -27,17 +27,20 @@ internal sealed class TokenRules(Observation seen, UrlBaseline url, TimeSpan jud
     private List<Exchange> Takes =>
         field ??= [.. seen.Exchanges.Where(take => take.Taken is not [] && take.EndedAt < seen.ReturnedAt + seen.BackWithin)];
 
-    /// <summary>A request that was accepted must have its <c>{id}</c> in each write that it surely makes, and in at least one.</summary>
+    /// <summary>The commands that may stand in for an owed write. One that the requests cause anyway makes up for no other.</summary>
+    private List<Exchange> Replays => field ??= [.. seen.Exchanges.Where(write => write.Tokens is not [] && !IsUsual(write))];
+
+    /// <summary>A request that was accepted must have its <c>{id}</c> in some write, and wherever it surely puts it.</summary>
     public string? FindLost()
     {
         if (url.MayLoseTokens)
         {
             return null;
         }
-        var own = owed.Where(entry => entry.Trail!.IsSurelyOwn).Select(entry => entry.Write);
-        if (own.MaxBy(CountMissing) is { } write && CountMissing(write) > CountMissing(written))
+        var own = owed.Where(entry => entry.Trail!.IsSurelyOwn);
+        if (own.MaxBy(CountMissing) is { Write.Name: var write } worst && CountMissing(worst) > CountMissing(written))
         {
-            return $"{DescribeLost(CountMissing(write), $" in {write.Name}")} If this write may be lost, add --ignore '{write.Name}'.";
+            return $"{DescribeLost(CountMissing(worst), $" in {write}")} If this write may be lost, add --ignore '{write}'.";
         }
         var hint = IsGet ? " If these writes only fill a cache, use {n} in place of {id}." : "";
         return CountMissing(written) == 0 ? null : DescribeLost(CountMissing(written), "") + hint;
@@ -51,10 +54,9 @@ internal sealed class TokenRules(Observation seen, UrlBaseline url, TimeSpan jud
         {
             return null;
         }
-        var times = worst.Trail!.Count > 1 ? $" {worst.Trail.Count} times" : "";
         return new(
-            $"Writes are missing: {worst.Write.Name} had each {{id}} of {url.Url}{times} before the fault, "
-            + $"but not those of {Wording.Count(CountOverdue(worst), "accepted request")}.",
+            $"Writes are missing for {Wording.Count(CountOverdue(worst), "successful request")} to {url.Url}. Before the fault, "
+            + $"each request led to {Wording.Count(worst.Trail!.Count, "write")} with its {{id}} ({worst.Write.Name}).",
             "Whoever sends it, such as a worker, must retry it after an error. "
             + $"If this write may be lost, add --ignore '{worst.Write.Name}'.");
 
@@ -66,12 +68,29 @@ internal sealed class TokenRules(Observation seen, UrlBaseline url, TimeSpan jud
         url.MayLoseTokens ? [FindUncached()] : [FindOnlyOnOldMaster(), FindWrittenAlthoughFailed(), FindWrittenTwice()];
 
     private string DescribeLost(int count, string place) =>
-        $"{count} of {Accepted.Count} accepted writes were lost: {url.Url} answered with success, "
-        + $"and their {{id}} had not reached Redis{place} {Wording.Format(seen.Now - seen.ReturnedAt)} after it was available again.";
+        $"{LedgerRules.CountLost(count)}: {url.Url} answered with success, "
+        + $"and the {{id}} had not reached Redis{place} {Wording.Format(seen.Now - seen.ReturnedAt)} after it was available again.";
+
+    private bool IsUsual(Exchange write) => seen.Baseline.Ledger.Excused.Any(excused => excused.Write.Matches(write))
+        || seen.Baseline.Ledger.Entries.Any(entry => entry.Url == url.Url && entry.Write.Matches(write));
 
     private int CountMissing(HashSet<long> tokens) => Accepted.Count(request => !tokens.Contains(request.Number));
 
-    private int CountMissing(Expectation write) => CountMissing([.. FindTokens(write)]);
+    /// <summary>An id has arrived if any command has stored it under a usual key of the write.</summary>
+    private int CountMissing(LedgerEntry entry) =>
+        CountMissing([.. FindTokens(entry.Write), .. entry.Trail!.Keys.SelectMany(key => FindStored(seen.Exchanges, key))]);
+
+    private static IEnumerable<long> FindStored(IEnumerable<Exchange> exchanges, string key) => exchanges
+        .Where(exchange => exchange.WasApplied).SelectMany(exchange => exchange.KeyWrites)
+        .Where(write => write.Pattern == key).SelectMany(write => write.Stored);
+
+    /// <summary>Returns each id as often as other commands have stored it under all usual keys of the write.</summary>
+    private IEnumerable<long> FindReplayed(TokenTrail trail)
+    {
+        var byKey = trail.Keys.Select(key => FindStored(Replays, key).ToLookup(token => token)).ToList();
+        var tokens = byKey.SelectMany(stored => stored.Select(ofToken => ofToken.Key)).Distinct();
+        return tokens.SelectMany(token => Enumerable.Repeat(token, byKey.Min(stored => stored[token].Count())));
+    }
 
     private IEnumerable<long> FindTokens(Expectation write) =>
         seen.Exchanges.Where(sent => sent.WasApplied && write.Matches(sent)).SelectMany(sent => sent.Tokens);
@@ -79,7 +98,7 @@ internal sealed class TokenRules(Observation seen, UrlBaseline url, TimeSpan jud
     /// <summary>Returns the accepted requests whose id is in fewer such writes than it was before the fault.</summary>
     private IEnumerable<RequestSample> FindIncomplete(LedgerEntry entry)
     {
-        var counts = FindTokens(entry.Write).CountBy(token => token).ToDictionary();
+        var counts = FindTokens(entry.Write).Concat(FindReplayed(entry.Trail!)).CountBy(token => token).ToDictionary();
         var backlog = entry.Trail is { FollowsJob: true, IsSurelyOwn: false } ? FindBacklog() : [];
         return Accepted.Concat(backlog).Where(request => counts.GetValueOrDefault(request.Number) < entry.Trail!.Count);
     }
@@ -99,8 +118,7 @@ internal sealed class TokenRules(Observation seen, UrlBaseline url, TimeSpan jud
     /// <summary>No client can avoid all of these, so they fail no scenario.</summary>
     private Cost? FindOnlyOnOldMaster()
     {
-        var kept = seen.Exchanges
-            .Where(exchange => exchange.WasApplied && !(seen.IsOnOldMaster(exchange) && exchange.SentAt > seen.Failover!.ReplicaLeftAt))
+        var kept = seen.Exchanges.Where(exchange => exchange.WasApplied && !seen.IsUnreplicated(exchange))
             .SelectMany(write => write.Tokens).ToHashSet();
         var accepted = requests.FindAll(url.IsAccepted);
         var lost = accepted.Count(request => written.Contains(request.Number) && !kept.Contains(request.Number));

@@ -45,7 +45,7 @@ internal sealed class TotalRules
             return null;
         }
         var count = (int)Math.Ceiling((double)missing / requests.Max(GetMin));
-        var hint = HasTokens ? "" : "Put {id} into the request, so that the test can follow each write. ";
+        var hint = HasTokens ? "" : "Put {id} into the request, so that the test can check each write. ";
         return new(
             $"Writes are missing: at least {Wording.Count(count, "request")} succeeded without {Write.Name}.",
             $"{hint}If this write may be lost, add --ignore '{Write.Name}'.");
@@ -61,7 +61,7 @@ internal sealed class TotalRules
         var surplus = applied.Sum(write => write.Count) - requests.Where(request => !HasFailed(request)).Sum(GetMax);
         return surplus <= 0 ? null : new(
             $"Redis got {Wording.Count(surplus, "more write")} ({Write.Name}) than there were successful requests. "
-            + "Use {id} to follow each write.");
+            + "Use {id} to check each write.");
     }
 
     /// <summary>
@@ -93,7 +93,7 @@ internal sealed class TotalRules
         return shortfall;
     }
 
-    private bool IsAccepted(RequestSample request) => seen.Baseline.Urls.Any(url => url.Url == request.Url && url.IsAccepted(request));
+    private bool IsAccepted(RequestSample request) => seen.Baseline.IsAccepted(request);
 
     private bool HasFailed(RequestSample request) => !request.IsOpen && !IsAccepted(request);
 

@@ -10,6 +10,9 @@ internal sealed record Handling(bool IsForwarded, bool IsWrite, bool Pops, long[
 {
     /// <inheritdoc cref="Exchange.ScriptWrites"/>
     public string[] ScriptWrites { get; init; } = [];
+
+    /// <inheritdoc cref="Exchange.KeyWrites"/>
+    public KeyWrite[] KeyWrites { get; init; } = [];
 }
 
 /// <summary>Matches one connection's replies to its requests, through pipelines, transactions and pub/sub, and logs the outcome.</summary>
@@ -18,7 +21,7 @@ internal sealed class Conversation(WireLog log, int cluster, int node = 0, int w
     private readonly Lock gate = new();
     private readonly int connection = log.NextConnection();
     private readonly Queue<PendingRequest> pending = new();
-    private readonly List<long> queued = [];
+    private readonly List<PendingRequest> queued = [];
     private readonly Dictionary<(string Command, string Channel), long> subscriptions = [];
     private int? missingConfirmations;
     private long? tracking;
@@ -63,11 +66,13 @@ internal sealed class Conversation(WireLog log, int cluster, int node = 0, int w
                 IsForwarded = handling.IsForwarded,
                 IsWrite = handling.IsWrite,
                 IsSetIfAbsent = command.IsSetIfAbsent,
+                IsConfigProbe = command.IsConfigProbe,
                 KeyHash = command.KeyHash,
                 IsPush = handling.Pushes,
                 ScriptWrites = handling.ScriptWrites,
                 ScriptKeys = handling.Pushes ? command.ScriptKeys : [],
                 Tokens = handling.Tokens,
+                KeyWrites = handling.KeyWrites,
                 Queues = command.FindQueues(handling.Pops),
                 BlocksFor = blocksFor,
             };
@@ -100,7 +105,7 @@ internal sealed class Conversation(WireLog log, int cluster, int node = 0, int w
             var (name, error) = (request.Command.Name, request.Error?.Text ?? ReadError(request.Command, reply));
             if (reply is { Type: '+', Text: "QUEUED" })
             {
-                queued.Add(request.Id);
+                queued.Add(request);
                 return request;
             }
             if (name is "EXEC" or "DISCARD" or "RESET")
@@ -111,7 +116,7 @@ internal sealed class Conversation(WireLog log, int cluster, int node = 0, int w
             {
                 UpdateState(request.Command, reply);
             }
-            Complete(request.Id, error, name is "EXEC" ? null : reply);
+            Complete(request, error, name is "EXEC" ? null : reply);
             return request;
         }
     }
@@ -133,7 +138,7 @@ internal sealed class Conversation(WireLog log, int cluster, int node = 0, int w
                 // The server never got the command, although the client has not read the error.
                 Complete(refused.Id, refused.Error!.Text);
             }
-            foreach (var id in queued.Concat(pending.Select(request => request.Id)).Concat(subscriptions.Values))
+            foreach (var id in queued.Concat(pending).Select(request => request.Id).Concat(subscriptions.Values))
             {
                 log.End(id, exchange => exchange with { IsEndedByClient = byClient, HungUpAt = HungUpAt });
             }
@@ -230,22 +235,25 @@ internal sealed class Conversation(WireLog log, int cluster, int node = 0, int w
     /// <summary>A queued command has its outcome in the reply to EXEC. One that was discarded, or lost to WATCH, has none.</summary>
     private void EndTransaction(RespValue[] results, string? error)
     {
-        foreach (var (index, id) in queued.Index())
+        foreach (var (index, request) in queued.Index())
         {
             if (error is not null || index < results.Length)
             {
-                Complete(id, error ?? results[index].Error, results.ElementAtOrDefault(index));
+                Complete(request, error ?? results[index].Error, results.ElementAtOrDefault(index));
             }
             else
             {
-                log.End(id, _ => null);
+                log.End(request.Id, _ => null);
             }
         }
         queued.Clear();
     }
 
+    private void Complete(PendingRequest request, string? error, RespValue? reply) =>
+        Complete(request.Id, error, reply, wasSkipped: reply is not null && KeyWriteParser.WasSkipped(request.Command, reply));
+
     /// <summary>Many workers pop a job's id and then read the job, so every reply on a connection that fetches may deliver one.</summary>
-    private void Complete(long id, string? error, RespValue? reply = null)
+    private void Complete(long id, string? error, RespValue? reply = null, bool wasSkipped = false)
     {
         var delivered = fetchesJobs && reply is not null && error is null ? RequestToken.Find(reply) : [];
         log.End(id, exchange => exchange with
@@ -253,6 +261,7 @@ internal sealed class Conversation(WireLog log, int cluster, int node = 0, int w
             RepliedAt = exchange.EndedAt,
             Error = error,
             IsEmpty = reply?.IsEmpty is true,
+            KeyWrites = wasSkipped ? [] : exchange.KeyWrites,
             Taken = delivered is [] ? exchange.Taken : [.. delivered.Except(exchange.Tokens)],
         });
     }

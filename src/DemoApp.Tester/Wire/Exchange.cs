@@ -18,6 +18,9 @@ internal sealed record Exchange(Activity Activity, int Cluster, int Connection, 
     /// <summary>Whether it sets its key only if there is none, as a lock does.</summary>
     public bool IsSetIfAbsent { get; init; }
 
+    /// <inheritdoc cref="RedisCommand.IsConfigProbe"/>
+    public bool IsConfigProbe { get; init; }
+
     /// <summary>Tells apart the first keys of commands that have the same pattern.</summary>
     public int KeyHash { get; init; }
 
@@ -38,6 +41,9 @@ internal sealed record Exchange(Activity Activity, int Cluster, int Connection, 
 
     /// <summary>The numbers of the HTTP requests whose <see cref="RequestToken"/> it writes.</summary>
     public IReadOnlyList<long> Tokens { get; init; } = [];
+
+    /// <summary>What it does to each of its keys. It has none if it is no write, or if its condition has kept it from writing.</summary>
+    public IReadOnlyList<KeyWrite> KeyWrites { get; init; } = [];
 
     /// <summary>The numbers of the HTTP requests whose token it took out of Redis, in a job or a message.</summary>
     public IReadOnlyList<long> Taken { get; init; } = [];

@@ -61,15 +61,7 @@ internal sealed partial class RedisCommand
         Name is "SETNX" || (Name is "SET" && words.Skip(3).Any(word => word.Text.Equals("NX", StringComparison.OrdinalIgnoreCase)));
 
     /// <inheritdoc cref="Exchange.KeyHash"/>
-    public int KeyHash
-    {
-        get
-        {
-            var hash = default(HashCode);
-            hash.AddBytes(FindKeys().FirstOrDefault()?.Bytes);
-            return hash.ToHashCode();
-        }
-    }
+    public int KeyHash => Hash(FindKeys().FirstOrDefault());
 
     /// <summary>The patterns of a script's keys; none for another command.</summary>
     public string[] ScriptKeys => Digest is null ? [] : [.. FindKeys().Select(key => Activity.ToPattern(key.Text))];
@@ -83,6 +75,9 @@ internal sealed partial class RedisCommand
     };
 
     public bool IsHousekeeping => HousekeepingNames.Contains(Name);
+
+    /// <summary>Whether it reads a setting that StackExchange.Redis asks each server for, and can do without.</summary>
+    public bool IsConfigProbe => Is("CONFIG", "GET") && this[2] is "timeout" or "databases" or "replica-read-only" or "slave-read-only";
 
     /// <summary>Whether a replica or a Sentinel introduces itself with it.</summary>
     public bool IsFromPeer => Name is "REPLCONF" || (Is("CLIENT", "SETNAME") && SentinelName().IsMatch(this[2]));
@@ -117,6 +112,19 @@ internal sealed partial class RedisCommand
         return [.. keys.Select(key => Activity.ToPattern(key.Text)).Distinct()];
     }
 
+    /// <summary>Returns the keys from which a pop or a blocking read takes, and the first key of another command.</summary>
+    public IEnumerable<RespValue> FindSources() => FindBlocking()?.Keys ?? FindKeys();
+
+    /// <summary>Returns the word at that position as a number, or 0 if it is none.</summary>
+    public double Number(int index) => double.TryParse(this[index], CultureInfo.InvariantCulture, out var number) ? number : 0;
+
+    public static int Hash(RespValue? word)
+    {
+        var hash = default(HashCode);
+        hash.AddBytes(word?.Bytes);
+        return hash.ToHashCode();
+    }
+
     public static bool IsPush(string name) => name is "LPUSH" or "RPUSH" or "XADD";
 
     public static bool IsPublish(string name) => name is "PUBLISH" or "SPUBLISH";
@@ -132,6 +140,10 @@ internal sealed partial class RedisCommand
 
     public static bool IsPop(string name) =>
         name is "LPOP" or "RPOP" or "LMPOP" or "LMOVE" or "RPOPLPUSH" or "ZPOPMIN" or "ZPOPMAX" or "ZMPOP" or "XREAD" or "XREADGROUP";
+
+    /// <summary>Whether its arguments are only the ids that Redis has given the entries of a stream.</summary>
+    public static bool NamesStreamEntries(string name) =>
+        name is "XACK" or "XNACK" or "XACKDEL" or "XDEL" or "XDELEX" or "XCLAIM" or "XAUTOCLAIM";
 
     /// <summary>StackExchange.Redis has a key and a channel of its own, which no application depends on.</summary>
     public static bool IsLibraryName(string name) => name.Contains("__Booksleeve_", StringComparison.Ordinal);
@@ -153,8 +165,6 @@ internal sealed partial class RedisCommand
         "XREAD" or "XREADGROUP" => words.Skip(Find("STREAMS") + 1).Take((words.Length - Find("STREAMS") - 1) / 2),
         _ => words.Skip(1).Take(1),
     };
-
-    private double Number(int index) => double.TryParse(this[index], CultureInfo.InvariantCulture, out var number) ? number : 0;
 
     private int Find(string option) => Array.FindIndex(words, word => word.Text.Equals(option, StringComparison.OrdinalIgnoreCase));
 

@@ -19,6 +19,7 @@ internal sealed class WireLog(TimeProvider time)
     private readonly Dictionary<long, Exchange> open = [];
     private readonly List<Exchange> ended = [];
     private readonly Dictionary<(Activity, int Connection, string? Error, bool IsEmpty), int> latest = [];
+    private readonly KeyContents contents = new();
     private long lastId;
     private int lastConnection;
 
@@ -62,7 +63,9 @@ internal sealed class WireLog(TimeProvider time)
             {
                 return;
             }
-            if (exchange is { RepliedAt: not null, Activity.IsLasting: false, Tokens: [], Taken: [] })
+            exchange = contents.Apply(exchange);
+            var hasErased = exchange.KeyWrites.Any(write => write.Erased is not []);
+            if (!hasErased && exchange is { RepliedAt: not null, Activity.IsLasting: false, Tokens: [], Taken: [] })
             {
                 var key = (exchange.Activity, exchange.Connection, exchange.Error, exchange.IsEmpty);
                 if (latest.TryGetValue(key, out var index) && exchange.EndedAt - ended[index].SentAt < Resolution)

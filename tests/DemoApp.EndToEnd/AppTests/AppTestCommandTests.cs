@@ -136,7 +136,7 @@ public sealed class AppTestCommandTests : IDisposable
             @"PASS  out-of-memory .*
 .* × 503.*
  +No worker took what the application queued with RPUSH jobs.*--no-worker.*
- +Followed by the total: RPUSH jobs.*
+ +Only counted: RPUSH jobs.*
 PASS  data-loss .*
 .*
 .*

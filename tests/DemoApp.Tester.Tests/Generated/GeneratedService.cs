@@ -28,14 +28,21 @@ internal sealed record GeneratedService(int Seed, bool HasId, params ServicePage
     /// <summary>The key whose size a timer reads, if any.</summary>
     public string? Gauge { get; init; }
 
+    /// <summary>How many items a cart keeps, if it drops the oldest for a new one.</summary>
+    public int? CartLimit { get; init; }
+
+    /// <summary>How many seconds after a write a cart expires, if ever.</summary>
+    public double? CartLifetime { get; init; }
+
     public IReadOnlyList<string> Ignored { get; init; } = [];
 
-    public bool HasWorker => Pages.Any(page => page.Steps.Any(step => step.Key == Queue));
+    public bool HasWorker => Pages.Any(Queues);
 
     public static GeneratedService Create(int seed)
     {
         var random = new Random(seed);
         var (hasId, isGet, isCareful) = (Toss(), random.Next(3) == 0, Toss());
+        var cartLimit = Pick<int?>(null, null, 5, 30);
         ServicePage[] pages = [.. Enumerable.Range(0, Pick(1, 1, 2, 3)).Select(CreatePage)];
         return new(seed, hasId, pages)
         {
@@ -45,6 +52,8 @@ internal sealed record GeneratedService(int Seed, bool HasId, params ServicePage
             JobTime = Pick(0.001, 0.02, 0.15, 0.3),
             BatchTime = Pick(0.7, 1.5),
             Gauge = Pick(null, null, Pick(Pick(pages).Steps).Key),
+            CartLimit = cartLimit,
+            CartLifetime = Pick<double?>(null, null, 3, 60),
         };
 
         ServicePage CreatePage(int number)
@@ -83,8 +92,24 @@ internal sealed record GeneratedService(int Seed, bool HasId, params ServicePage
                 OnError = isCareful ? Pick(OnError.Fail, OnError.Outbox) : Pick(OnError.Fail, OnError.Outbox, OnError.Drop, OnError.Drop),
                 Times = kind is StepKind.Record or StepKind.Count ? Pick(1, 1, 2) : 1,
                 Sender = (kind, sender) is (StepKind.Push, Sender.Worker) ? Sender.Request : sender,
-                Lookup = Pick(Lookup.None, Lookup.None, Lookup.Hit, Lookup.Miss),
+                Lookup = kind == StepKind.Cart ? Lookup.None : Pick(Lookup.None, Lookup.None, Lookup.Hit, Lookup.Miss),
+                Replay = PickReplay(kind),
             };
+        }
+
+        // Only an id shows what a replay has stored. A cart of limited length does not promise to keep its items.
+        Replay PickReplay(StepKind kind)
+        {
+            if (!hasId || kind is StepKind.Publish or StepKind.Count)
+            {
+                return Replay.Same;
+            }
+            var sound = Pick(Replay.Same, Replay.OtherCommand);
+            if (kind == StepKind.Cart)
+            {
+                return cartLimit is not null ? sound : Pick(sound, Replay.FromEmpty, Replay.FromEmpty, Replay.FromStale);
+            }
+            return isCareful ? sound : Pick(sound, sound, Replay.OtherKey, Replay.Expire, Replay.Delete);
         }
 
         bool Toss() => random.Next(2) == 0;
@@ -99,6 +124,8 @@ internal sealed record GeneratedService(int Seed, bool HasId, params ServicePage
         Ignored = Ignored,
         IsVerbose = true,
         MaxWait = TimeSpan.FromSeconds(3),
+        // The jobs of one page wait behind those that another has queued during the fault, which makes them late and loses none.
+        BackWithin = TimeSpan.FromSeconds(Pages.Count(Queues) > 1 ? 15 : 5),
         Requests = new([.. Pages.Select((_, number) => $"http://app/{number}/{(HasId ? "{id}" : "x")}")])
         {
             Method = IsGet ? HttpMethod.Get : HttpMethod.Post,
@@ -107,7 +134,9 @@ internal sealed record GeneratedService(int Seed, bool HasId, params ServicePage
 
     public override string ToString() =>
         $"seed {Seed}, {Scenario}, id: {HasId}, GET: {IsGet}, declared: {IsDeclared}, job: {JobTime} s, batch: {BatchTime} s, "
-        + $"gauge: {Gauge}, {string.Join(" | ", Pages.AsEnumerable())}";
+        + $"gauge: {Gauge}, carts: {CartLimit} items, {CartLifetime} s, {string.Join(" | ", Pages.AsEnumerable())}";
+
+    private static bool Queues(ServicePage page) => page.Steps.Any(step => step.Key == Queue);
 
     private static string GetKey(StepKind kind, char suffix) => kind switch
     {
@@ -117,6 +146,7 @@ internal sealed record GeneratedService(int Seed, bool HasId, params ServicePage
         StepKind.Record or StepKind.Claim => $"order-{suffix}:*",
         StepKind.Rotate => $"token-{suffix}:*",
         StepKind.Member => $"ids-{suffix}",
+        StepKind.Cart => $"cart-{suffix}",
         StepKind.Push => Queue,
         StepKind.Publish => $"news-{suffix}",
         _ => $"count-{suffix}",
@@ -127,8 +157,8 @@ internal sealed record GeneratedService(int Seed, bool HasId, params ServicePage
         ? steps.Any(step => step is { Sender: not Sender.Worker, Kind: not (StepKind.Count or StepKind.Expire) })
         : steps.Any(step => step.Sender == Sender.Request);
 
-    /// <summary>The manual excuses what a GET writes after a miss, so such a write is never dropped here.</summary>
+    /// <summary>The manual excuses what a GET writes after a miss, so such a write is never lost here.</summary>
     private static bool DropsWhatLooksLikeAFill(ServiceStep[] steps, bool isGet) => isGet && steps.OrderBy(step => step.Sender)
         .SkipWhile(step => step is not ({ IsCache: true } or { Lookup: Lookup.Miss, IsEvent: false }))
-        .Any(step => step is { IsPromised: true, IsEvent: false, OnError: OnError.Drop });
+        .Any(step => step is { IsPromised: true, IsEvent: false, MayLose: true });
 }

@@ -51,8 +51,8 @@ public sealed class GeneratedServiceTests
     /// <summary>Reads the tolerances as a user does, from the verdict's lines. They must name each lost write.</summary>
     private static bool IsWithinTolerance(List<ServiceCall> lost, string costs)
     {
-        var counted = Regex.Matches(costs, @"Followed by the total: (?<names>[^.]*), which can hide up to (?<max>\d+) lost write");
-        var unfollowed = Regex.Matches(costs, @"Not followed: (?<names>[^.]*), which [^.]*\. .* up to (?<max>\d+) request");
+        var counted = Regex.Matches(costs, @"Only counted: (?<names>[^.]*), which can hide up to (?<max>\d+) lost write");
+        var unfollowed = Regex.Matches(costs, @"Not checked: (?<names>[^.]*), which [^.]*\. .* up to (?<max>\d+) request");
         return lost.GroupBy(call => $"{call.Command.Activity}").All(ofWrite => Covers(counted, ofWrite.Key, ofWrite.Count())
             || Covers(unfollowed, ofWrite.Key, ofWrite.DistinctBy(call => call.Request).Count()));
 

@@ -1,4 +1,5 @@
 using DemoApp.Tester.Verdicts;
+using DemoApp.Tester.Wire;
 using Xunit;
 
 namespace DemoApp.Tester.Tests.Generated;
@@ -13,7 +14,7 @@ public sealed class LedgerTests
 
     [Fact]
     public void Job_ThatIsDroppedBesideAStoredOrder_Fails() => Assert.Matches(
-        @"^25 of \d+ accepted writes were lost: .* in RPUSH jobs .* add --ignore 'RPUSH jobs'\.$",
+        @"^25 accepted writes were lost: .* in RPUSH jobs .* add --ignore 'RPUSH jobs'\.$",
         Assert.Single(Run(new(1, HasId: true, Page(Order, Drop(Job)))).Failures));
 
     [Fact]
@@ -56,9 +57,10 @@ public sealed class LedgerTests
 
         var lossy = Run(service with { Pages = [Page(Job, Drop(Result))] });
 
-        Assert.Equal("Followed by {id}: RPUSH jobs, SET result:*.", GetCoverage(service));
+        Assert.Equal("Checked by {id}: RPUSH jobs, SET result:*.", GetCoverage(service));
         Assert.Equal(
-            "Writes are missing: SET result:* had each {id} of http://app/0/{id} before the fault, but not those of 1 accepted request.",
+            "Writes are missing for 1 successful request to http://app/0/{id}. "
+            + "Before the fault, each request led to 1 write with its {id} (SET result:*).",
             Assert.Single(lossy.Doubts).Observed);
     }
 
@@ -70,7 +72,7 @@ public sealed class LedgerTests
         var member = new ServiceStep(StepKind.Member, "ids", OnError.Outbox) { Sender = Sender.Batch };
         var service = new GeneratedService(1, HasId: true, Page(member)) { BatchTime = batchTime };
 
-        Assert.Equal("Followed by {id}: SADD ids.", GetCoverage(service));
+        Assert.Equal("Checked by {id}: SADD ids.", GetCoverage(service));
         Assert.Equal(Verdict.Failed, Run(service with { Pages = [Page(Drop(member))] }).Verdict);
     }
 
@@ -90,7 +92,7 @@ public sealed class LedgerTests
 
         Assert.Equal("If this write may be lost, add --ignore 'INCR rate:*'.", Assert.Single(Run(service).Doubts).Remedy);
         Assert.Equal(
-            "Followed by {id}: SET order:*.\nNot owed: INCR rate:* (--ignore).", GetCoverage(service with { Ignored = ["INCR rate:*"] }));
+            "Checked by {id}: SET order:*.\nNot owed: INCR rate:* (--ignore).", GetCoverage(service with { Ignored = ["INCR rate:*"] }));
     }
 
     [Theory]
@@ -122,19 +124,19 @@ public sealed class LedgerTests
         var service = new GeneratedService(1, HasId: true, page) { IsDeclared = isDeclared, BatchTime = 1.2 };
 
         Assert.Equal(
-            $"Followed by {{id}}: RPUSH jobs.\nNot followed: INCR visits, {cause}. That can hide the lost writes of up to {max} requests.\n"
+            $"Checked by {{id}}: RPUSH jobs.\nNot checked: INCR visits, {cause}. That can hide the lost writes of up to {max} requests.\n"
             + $"If it matters, let it carry the request's {{id}}, or {remedy}.",
             GetCoverage(service));
     }
 
     [Fact]
     public void Count_AfterAPush_IsFollowedBesideADeclaredWorker() => Assert.Equal(
-        "Followed by {id}: RPUSH jobs. Followed by the total: INCR visits.",
+        "Checked by {id}: RPUSH jobs. Only counted: INCR visits.",
         GetCoverage(new(1, HasId: true, Page(Job, Visit)) { IsDeclared = true }));
 
     [Fact]
     public void Total_BesideFailedRequests_StatesItsTolerance() => Assert.Equal(
-        "Followed by the total: INCR visits, which can hide up to 1 lost write.",
+        "Only counted: INCR visits, which can hide up to 1 lost write.",
         GetCoverage(new(1, HasId: false, Page(Visit with { OnError = OnError.Fail }))));
 
     [Fact]
@@ -145,7 +147,7 @@ public sealed class LedgerTests
 
         var result = new Judge(new(seen with { Exchanges = [.. seen.Exchanges.Where(write => !ReferenceEquals(write, lost))] })).Decide();
 
-        Assert.Matches(@"2 times before the fault, but not those of 1 accepted request\.$", Assert.Single(result.Doubts).Observed);
+        Assert.Matches(@"for 1 successful request .* led to 2 writes with its {id}", Assert.Single(result.Doubts).Observed);
     }
 
     [Fact]
@@ -160,11 +162,37 @@ public sealed class LedgerTests
     }
 
     [Fact]
-    public void Ledger_OfANewProcess_FollowsTheNamesThatHaveChanged()
+    public void Ledger_OfANewProcess_KeepsANameUntilItHasChanged()
     {
         var baseline = Run(new(1, HasId: false, Page(Visit with { Key = "visits:ada" }))).Seen!.Baseline;
 
-        Assert.Equal("INCR visits*", Assert.Single(baseline.ForNewProcess([]).Ledger.Entries).Write.Name);
+        var renamed = new Exchange(new(ActivityKind.Command, "INCR", "visits:bob"), 0, 0, default);
+        var cold = Assert.Single(baseline.ForNewProcess([]).Ledger.Entries).Write;
+
+        Assert.Equal(("INCR visits:ada", true), (cold.Name, cold.Matches(renamed)));
+        Assert.Equal("INCR visits*", Assert.Single(baseline.ForNewProcess([renamed]).Ledger.Entries).Write.Name);
+    }
+
+    [Fact]
+    public void Record_ThatIsReplayedWithAnotherCommand_HasArrived() =>
+        Assert.Equal("Checked by {id}: SET order:*.", GetCoverage(new(1, HasId: true, Page(Order with { Replay = Replay.OtherCommand }))));
+
+    [Theory]
+    [InlineData(Replay.OtherKey)]
+    [InlineData(Replay.Expire)]
+    [InlineData(Replay.Delete)]
+    internal void Record_WhoseReplayDoesNotStoreItUnderItsKey_IsLost(Replay replay) =>
+        AssertLost("SET order:*", new(1, HasId: true, Page(Order with { Replay = replay })));
+
+    [Fact]
+    public void Write_ThatEachRequestMakesAnyway_StandsInForNoOtherOnItsKey()
+    {
+        var seen = Run(new(1, HasId: true, Page(Order with { Kind = StepKind.Claim }))).Seen!;
+        var lost = seen.Exchanges.First(write => write.SentAt > seen.ReturnedAt && write.IsScript);
+
+        var result = new Judge(new(seen with { Exchanges = [.. seen.Exchanges.Where(write => !ReferenceEquals(write, lost))] })).Decide();
+
+        Assert.EndsWith("(script update order:*).", Assert.Single(result.Doubts).Observed, StringComparison.Ordinal);
     }
 
     private static ServiceStep Drop(ServiceStep step) => step with { OnError = OnError.Drop };

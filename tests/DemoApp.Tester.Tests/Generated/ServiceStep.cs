@@ -27,6 +27,9 @@ internal enum StepKind
 
     /// <summary>SADD of the id.</summary>
     Member,
+
+    /// <summary>A GET of a list of items, and a SET of that list with one more.</summary>
+    Cart,
     Push,
     Publish,
 
@@ -45,6 +48,28 @@ internal enum OnError
 
     /// <summary>It goes on without the command.</summary>
     Drop,
+}
+
+/// <summary>What a step sends when it retries a write.</summary>
+internal enum Replay
+{
+    Same,
+
+    /// <summary>Another command that stores the id under the same key, such as MSET for SET.</summary>
+    OtherCommand,
+
+    /// <summary>The same command with another key, which nobody reads.</summary>
+    OtherKey,
+
+    /// <summary>Only a command that names the id and stores nothing, such as EXPIRE, DEL or SREM.</summary>
+    Expire,
+    Delete,
+
+    /// <summary>A cart with only the new item, because the step has taken its failed read for an empty cart.</summary>
+    FromEmpty,
+
+    /// <summary>The cart as it was before the fault, with the new item.</summary>
+    FromStale,
 }
 
 internal enum Sender
@@ -75,6 +100,10 @@ internal sealed record ServiceStep(StepKind Kind, string Key, OnError OnError, i
 
     public Lookup Lookup { get; init; }
 
+    public Replay Replay { get; init; }
+
+    public bool MayLose => OnError == OnError.Drop || Replay is not (Replay.Same or Replay.OtherCommand);
+
     /// <summary>Whether a successful response promises its writes.</summary>
     public bool IsPromised => Kind >= StepKind.Record;
 
@@ -83,5 +112,5 @@ internal sealed record ServiceStep(StepKind Kind, string Key, OnError OnError, i
     /// <summary>Whether it pushes, publishes or counts, which no cache does to fill itself.</summary>
     public bool IsEvent => Kind >= StepKind.Push;
 
-    public override string ToString() => $"{Times} × {Kind} {Key} ({Sender}, {OnError}, lookup: {Lookup})";
+    public override string ToString() => $"{Times} × {Kind} {Key} ({Sender}, {OnError}, replay: {Replay}, lookup: {Lookup})";
 }

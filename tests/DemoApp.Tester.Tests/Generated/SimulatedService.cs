@@ -6,7 +6,13 @@ using Steps = System.Collections.Generic.IEnumerable<System.TimeSpan>;
 namespace DemoApp.Tester.Tests.Generated;
 
 /// <summary>A command of a step, for one request.</summary>
-internal sealed record ServiceCall(RequestSample Request, ServiceStep Step, Exchange Command);
+internal sealed record ServiceCall(RequestSample Request, ServiceStep Step, Exchange Command)
+{
+    public bool IsReplay { get; init; }
+
+    /// <summary>What it takes its cart to hold; null if it reads the cart first.</summary>
+    public ServiceCall[]? KnownItems { get; init; }
+}
 
 /// <summary>Writes the wire log and the requests of a generated service, and counts the writes that it loses.</summary>
 internal sealed class SimulatedService : Simulation
@@ -18,6 +24,7 @@ internal sealed class SimulatedService : Simulation
     private readonly Queue<RequestSample> jobs = new();
     private readonly List<ServiceCall> batch = [], dropped = [];
     private readonly HashSet<long> accepted = [];
+    private readonly Dictionary<string, SimulatedCart> carts = [];
 
     public SimulatedService(GeneratedService service)
         : base(service.GetOptions())
@@ -29,9 +36,12 @@ internal sealed class SimulatedService : Simulation
         Start(SendBatches());
     }
 
-    /// <summary>Each write that a successful response has promised, and that was dropped.</summary>
+    /// <summary>Each write that a successful response has promised, and that was dropped or overwritten.</summary>
     public List<ServiceCall> Lost =>
-        dropped.FindAll(call => call.Step.IsPromised && !IsRead(call.Command) && accepted.Contains(call.Request.Number));
+    [
+        .. dropped.Concat(carts.Values.SelectMany(cart => cart.Lost))
+            .Where(call => call.Step.IsPromised && !IsRead(call.Command) && accepted.Contains(call.Request.Number)),
+    ];
 
     private int WorkerNumber => service.IsDeclared ? 1 : 0;
 
@@ -69,7 +79,7 @@ internal sealed class SimulatedService : Simulation
         StepKind.Cache => ["GET", "SETEX"],
         StepKind.SlidingCache => ["GETEX", "SETEX"],
         StepKind.TaggedCache => ["GET", "SETEX", "ZADD"],
-        StepKind.Record => ["SET"],
+        StepKind.Record or StepKind.Cart => ["SET"],
         StepKind.Claim => [SetIfAbsent, Update],
         StepKind.Rotate => [SetIfAbsent, "UNLINK"],
         StepKind.Member => ["SADD"],
@@ -77,6 +87,32 @@ internal sealed class SimulatedService : Simulation
         StepKind.Publish => ["PUBLISH"],
         _ => ["INCR"],
     };
+
+    private static string GetOtherCommand(string name) => name switch
+    {
+        "SET" => "MSET",
+        SetIfAbsent => "MSETNX",
+        "RPUSH" => "LPUSH",
+        _ => "script replay",
+    };
+
+    /// <summary>The id is in a key's name if that has a pattern, and otherwise in what the command stores.</summary>
+    private static KeyWrite[] GetKeyWrites(Exchange command)
+    {
+        var effect = command.Activity.Command switch
+        {
+            "SET" or "SETEX" or "MSET" or SetIfAbsent or "MSETNX" => KeyEffect.Replace,
+            "DEL" or "UNLINK" => KeyEffect.Delete,
+            "EXPIRE" or "GETEX" => KeyEffect.Expire,
+            Release or "SREM" => KeyEffect.Take,
+            _ when command.IsScript => KeyEffect.Rewrite,
+            _ => KeyEffect.Add,
+        };
+        var write = new KeyWrite(effect, command.Activity.Target, command.KeyHash);
+        var isInName = write.Pattern.EndsWith('*') || !write.Stores;
+        write = isInName ? write with { KeyTokens = command.Tokens } : write with { ValueTokens = command.Tokens };
+        return command.IsWrite ? [write] : [];
+    }
 
     private ServicePage GetPage(RequestSample request) => service.Pages[Options.Requests.Urls.ToList().IndexOf(request.Url)];
 
@@ -137,6 +173,7 @@ internal sealed class SimulatedService : Simulation
         }
         else
         {
+            call = ToReplay(call);
             Start(Retry());
         }
 
@@ -149,6 +186,41 @@ internal sealed class SimulatedService : Simulation
         }
     }
 
+    private ServiceCall ToReplay(ServiceCall call)
+    {
+        if (call.IsReplay || call.Command.Tokens is [])
+        {
+            return call;
+        }
+        var (replay, activity) = (call with { IsReplay = true }, call.Command.Activity);
+        return call.Step.Replay switch
+        {
+            Replay.OtherCommand => replay with
+            {
+                Command = call.Command with { Activity = activity with { Command = GetOtherCommand(activity.Command) } },
+            },
+            Replay.OtherKey => DropFor(activity with { Target = $"spare-{activity.Target}" }),
+            Replay.Expire => DropFor(activity with { Command = "EXPIRE" }),
+            Replay.Delete => DropFor(activity with { Command = activity.Target.EndsWith('*') ? "DEL" : "SREM" }),
+            Replay.FromEmpty => replay with { KnownItems = [] },
+            Replay.FromStale => replay with { KnownItems = GetCart(call).Read(Now) },
+            _ => replay,
+        };
+
+        ServiceCall DropFor(Activity other)
+        {
+            dropped.Add(call);
+            var keyHash = other.Target == activity.Target ? call.Command.KeyHash : ~call.Command.KeyHash;
+            return replay with { Command = call.Command with { Activity = other, KeyHash = keyHash, IsPush = false } };
+        }
+    }
+
+    private SimulatedCart GetCart(ServiceCall call)
+    {
+        carts.TryAdd(call.Step.Key, new(service.CartLimit, service.CartLifetime * Seconds(1)));
+        return carts[call.Step.Key];
+    }
+
     /// <summary>A batch has one command for each list or set, and is otherwise a pipeline.</summary>
     private Steps SendBatches()
     {
@@ -158,7 +230,9 @@ internal sealed class SimulatedService : Simulation
             if (Mode != ProxyMode.Serving)
             {
                 dropped.AddRange(batch.Where(call => call.Step.OnError == OnError.Drop));
-                batch.RemoveAll(call => call.Step.OnError == OnError.Drop);
+                var replays = batch.Where(call => call.Step.OnError != OnError.Drop).Select(ToReplay).ToList();
+                batch.Clear();
+                batch.AddRange(replays);
                 continue;
             }
             var isJoined = batch.ToLookup(call => call.Command.Activity.Command is "RPUSH" or "SADD");
@@ -192,7 +266,13 @@ internal sealed class SimulatedService : Simulation
                 continue;
             }
             var (timeoutAt, connection) = (Now + Seconds(1), -1 - Modes.Count);
-            var id = Log.Begin(new(fetch, 0, connection, Now) { IsWrite = true, Queues = [fetch.Target], BlocksFor = Seconds(1) });
+            var id = Log.Begin(new(fetch, 0, connection, Now)
+            {
+                IsWrite = true,
+                Queues = [fetch.Target],
+                BlocksFor = Seconds(1),
+                KeyWrites = [new(KeyEffect.Take, fetch.Target, HashCode.Combine(fetch.Target, 0L))],
+            });
             while (jobs.Count == 0 && Mode == ProxyMode.Serving && Now < timeoutAt)
             {
                 yield return Seconds(0.002);
@@ -215,6 +295,10 @@ internal sealed class SimulatedService : Simulation
     /// <summary>Sends the calls as one command.</summary>
     private bool TrySend(params ServiceCall[] calls)
     {
+        if (calls is [{ Step.Kind: StepKind.Cart } item])
+        {
+            return TryAddToCart(item);
+        }
         if (!TrySend(calls[0].Command with { Tokens = [.. calls.SelectMany(call => call.Command.Tokens)] }))
         {
             return false;
@@ -226,12 +310,31 @@ internal sealed class SimulatedService : Simulation
         return true;
     }
 
-    private bool TrySend(Exchange command)
+    /// <summary>The read and the write are one step, as under a lock.</summary>
+    private bool TryAddToCart(ServiceCall call)
     {
         if (Mode != ProxyMode.Serving)
         {
             return false;
         }
+        var (cart, command) = (GetCart(call), call.Command);
+        var stored = cart.Read(Now);
+        if (call.KnownItems is null)
+        {
+            var read = command.Activity with { Command = "GET" };
+            TrySend(command with { Activity = read, IsWrite = false, IsEmpty = stored is [], Tokens = [] });
+        }
+        var items = cart.Write(call.KnownItems ?? stored, call, Now);
+        return TrySend(command with { Tokens = [.. items.SelectMany(item => item.Command.Tokens)] }, service.CartLifetime * Seconds(1));
+    }
+
+    private bool TrySend(Exchange command, TimeSpan? timeToLive = null)
+    {
+        if (Mode != ProxyMode.Serving)
+        {
+            return false;
+        }
+        command = command with { KeyWrites = [.. GetKeyWrites(command).Select(write => write with { TimeToLive = timeToLive })] };
         Log.End(Log.Begin(command with { Connection = Log.NextConnection(), SentAt = Now }), sent => sent with { RepliedAt = Now });
         return true;
     }
