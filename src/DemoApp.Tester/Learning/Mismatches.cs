@@ -27,17 +27,24 @@ internal static class Mismatches
                     + "Check that it trusts the CA in REDIS_CA_FILE, connects to 127.0.0.1 or localhost, and allows TLS 1.2 or later.",
             };
         }
-        var misdirected = exchanges
-            .FirstOrDefault(exchange => exchange.IsToSentinel && exchange.Activity.Kind != ActivityKind.Housekeeping);
+        // StackExchange.Redis sends no work to a Sentinel, but it reads its own key there if it expects a plain Redis.
+        var misdirected = exchanges.FirstOrDefault(
+            exchange => exchange is { IsToSentinel: true, Activity: { Kind: not ActivityKind.Housekeeping } or { Command: "GET" } });
         if (now - misdirected?.SentAt >= Grace && !exchanges.Any(exchange => exchange.Activity.Command is "SENTINEL"))
         {
             return $"The application sent {misdirected!.Activity.Command} to a Sentinel, and never asked for the master. {IgnoresSentinel}";
         }
-        // StackExchange.Redis probes every server with SENTINEL, so that command alone does not show a Sentinel client.
+        // StackExchange.Redis 3 probes every server with SENTINEL, so that command alone does not show a Sentinel client.
         var refused = exchanges.FirstOrDefault(exchange => exchange.Activity.Command is "SENTINEL" && Refusals.IsRefused(exchange));
         if (now - refused?.SentAt >= Grace && exchanges.All(exchange => !exchange.IsToSentinel && IsSentinelCommand(exchange)))
         {
             return $"The application sent SENTINEL to a plain Redis, and read or wrote no key.\n{NeedsSentinel}";
+        }
+        // StackExchange.Redis 4 sends SENTINEL only to a Sentinel. With a serviceName, its handshake lacks the GET and the PING.
+        var probe = exchanges.FirstOrDefault(exchange => exchange is { IsConfigProbe: true, RepliedAt: not null });
+        if (now - probe?.SentAt >= Grace && exchanges.All(IsSentinelHandshake))
+        {
+            return $"The application greeted a plain Redis as it would a Sentinel, and read or wrote no key.\n{NeedsSentinel}";
         }
         return null;
     }
@@ -83,7 +90,7 @@ internal static class Mismatches
             return $"The application asks for the master {requested}, but the Sentinels call it {options.MasterName}. "
                 + $"Add --master-name {requested}.";
         }
-        // StackExchange.Redis lists the masters once in each handshake, which takes seconds on a busy machine.
+        // StackExchange.Redis 3 lists the masters once in each handshake, which takes seconds on a busy machine.
         var keepsAsking = questions.GroupBy(question => question.Connection)
             .Any(asked => asked.Count() > 2 && asked.Last().SentAt - asked.First().SentAt >= Grace);
         if (!keepsAsking)
@@ -93,6 +100,9 @@ internal static class Mismatches
         return $"The application keeps listing the masters, and does not connect to {options.MasterName}. "
             + "If it expects another name, add --master-name NAME.";
     }
+
+    private static bool IsSentinelHandshake(Exchange exchange) => exchange is { IsToSentinel: false, IsWork: false }
+        && (exchange.IsConfigProbe || (IsSentinelCommand(exchange) && exchange.Activity.Command is not "PING"));
 
     private static bool IsSentinelCommand(Exchange exchange) => exchange.Activity.Command
         is "SENTINEL" or "AUTH" or "HELLO" or "CLIENT" or "PING" or "INFO" or "ROLE" or "SUBSCRIBE" or "PSUBSCRIBE" or "QUIT";

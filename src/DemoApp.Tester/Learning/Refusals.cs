@@ -71,6 +71,7 @@ internal static partial class Refusals
     [
         .. exchanges.Where(exchange => exchange.IsOpen || exchange.RepliedAt is not null)
             .Where(exchange => $"{exchange.Activity}" is not ("QUIT" or "CLIENT SETINFO" or "CLIENT MAINT_NOTIFICATIONS"))
+            .Where(exchange => !exchange.IsConfigProbe)
             .GroupBy(exchange => exchange.Connection).Select(connection => connection.Last())
             .Where(last => last.Error is not null),
     ];

@@ -53,7 +53,7 @@ public sealed class SentinelAndTlsCommandTests : IDisposable
         Assert.True(answer.ExitCode == 2 && answer.Error.Contains(message, StringComparison.Ordinal), answer.Output + answer.Error);
     }
 
-    // This client sends SENTINEL in every handshake, with and without a serviceName.
+    // This client sends neither SENTINEL to a plain Redis nor its work to a Sentinel, so only its handshake shows what it expects.
     [Theory]
     [InlineData("--verbose", "serviceName=mymaster", "Add --sentinel")]
     [InlineData("--sentinel", "abortConnect=false", "leave out --sentinel")]
