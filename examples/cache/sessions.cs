@@ -10,6 +10,8 @@ var options = ConfigurationOptions.Parse(builder.Configuration.GetConnectionStri
 options.SyncTimeout = options.AsyncTimeout = 400;
 options.HeartbeatInterval = TimeSpan.FromMilliseconds(100);
 options.ReconnectRetryPolicy = new LinearRetry(500);
+options.ConnectRetry = 1;
+options.ConnectTimeout = 1000;
 builder.Services.AddStackExchangeRedisCache(cache => cache.ConfigurationOptions = options).AddSession();
 
 var app = builder.Build();

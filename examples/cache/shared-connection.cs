@@ -13,9 +13,10 @@ var options = ConfigurationOptions.Parse(builder.Configuration.GetConnectionStri
 options.SyncTimeout = options.AsyncTimeout = 400;
 options.HeartbeatInterval = TimeSpan.FromMilliseconds(100);
 options.ReconnectRetryPolicy = new LinearRetry(500);
+options.ConnectRetry = 1;
+options.ConnectTimeout = 1000;
 options.AbortOnConnectFail = false;
 options.ConfigCheckSeconds = 1;
-options.ConnectTimeout = 1000;
 IConnectionMultiplexer connection = await ConnectionMultiplexer.ConnectAsync(options);
 builder.Services.AddSingleton(connection);
 builder.Services.AddHostedService<LeaveReplica>();
