@@ -1,3 +1,4 @@
+using System.Text;
 using DemoApp.Cli.Teams;
 using Xunit;
 
@@ -52,6 +53,20 @@ public sealed class BoardCommandTests : IDisposable
 
         Assert.Empty(errors);
         Assert.Equal(["a https://a.example/ no//comment"], teams.Select(team => $"{team.Name} {team.Address} {team.Passcode}"));
+    }
+
+    [Theory]
+    [InlineData("utf-8", "Jürgen")]
+    [InlineData("utf-16", "Jürgen")]
+    [InlineData("latin1", "teams.json is not Unicode. Save it as UTF-8.")]
+    public void List_WithAnUmlaut_HasTheNameOrIsRefused(string encoding, string expected)
+    {
+        File.WriteAllText(List, """[{"name": "Jürgen", "address": "https://a.example/"}]""", Encoding.GetEncoding(encoding));
+
+        List<string> errors = [];
+        var teams = TeamList.Read(List, errors);
+
+        Assert.EndsWith(expected, Assert.Single(teams.Select(team => team.Name).Concat(errors)), StringComparison.Ordinal);
     }
 
     [Theory]

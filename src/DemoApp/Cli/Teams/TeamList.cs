@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using DemoApp.Platform.Files;
 
 namespace DemoApp.Cli.Teams;
 
@@ -27,7 +28,13 @@ internal static class TeamList
     {
         try
         {
-            var list = JsonSerializer.Deserialize<JsonElement>(File.ReadAllText(file), Json);
+            if (!UnicodeFile.TryRead(file, out var text, out var error))
+            {
+                errors.Add(error);
+                return [];
+            }
+
+            var list = JsonSerializer.Deserialize<JsonElement>(text, Json);
             if (list.ValueKind == JsonValueKind.Array && list.GetArrayLength() > 0)
             {
                 return ReadEntries(file, list, errors);

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 using System.Text.Json;
 using DemoApp.Platform.Files;
 using Microsoft.Extensions.Configuration.Json;
@@ -9,9 +8,6 @@ namespace DemoApp.Platform.Settings;
 /// <summary>Handles the user's appsettings.json.</summary>
 internal static class SettingsFile
 {
-    /// <summary>A reader stays strict after UTF-8's byte order mark only if its encoding has that mark.</summary>
-    private static readonly UTF8Encoding StrictUtf8 = new(encoderShouldEmitUTF8Identifier: true, throwOnInvalidBytes: true);
-
     /// <summary>
     /// Adds the appsettings.json of the user's data folder, because an update replaces the installed program's own. It overrides the
     /// program's files; the environment and the command line override it.
@@ -37,14 +33,9 @@ internal static class SettingsFile
     /// <returns>A message for each unknown setting, or one message if the file is not Unicode.</returns>
     public static IEnumerable<string> FindErrors(string path, IReadOnlyList<Setting> settings)
     {
-        try
+        if (!UnicodeFile.TryRead(path, out _, out var error))
         {
-            // The framework would silently replace each letter that is not UTF-8, such as one in a passcode.
-            _ = File.ReadAllText(path, StrictUtf8);
-        }
-        catch (DecoderFallbackException)
-        {
-            return [$"{path} is not Unicode. Save it as UTF-8."];
+            return [error];
         }
 
         using var content = File.OpenRead(path);
