@@ -1,5 +1,6 @@
 using DemoApp.Features.Drill;
 using DemoApp.Features.Operations.Model;
+using DemoApp.Platform;
 
 namespace DemoApp.Commands;
 
@@ -59,13 +60,13 @@ internal static class DrillText
             yield break;
         }
 
-        var seconds = (int)drill.SecondsAt(now);
+        var clock = ClockText.Format(drill.SecondsAt(now));
         foreach (var shop in drill.Conditions.GroupBy(condition => condition.Cluster))
         {
             if (shop.Except(shown?.Conditions ?? []).Any())
             {
                 var checks = shop.Select(condition => $"{Symbol(condition.Met)} {condition.Text,-19}");
-                yield return $"{seconds / 60,3}:{seconds % 60:00}  {shop.Key}  {string.Join(' ', checks)}".TrimEnd();
+                yield return $"{clock,6}  {shop.Key}  {string.Join(' ', checks)}".TrimEnd();
             }
         }
     }

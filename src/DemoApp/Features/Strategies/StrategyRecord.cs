@@ -1,3 +1,5 @@
+using DemoApp.Platform;
+
 namespace DemoApp.Features.Strategies;
 
 /// <summary>
@@ -74,7 +76,7 @@ internal sealed class StrategyRecord
     }
 
     public static double? At(double[] sorted, double share) =>
-        sorted.Length == 0 ? null : sorted[Math.Min(sorted.Length - 1, (int)Math.Ceiling(share * sorted.Length) - 1)];
+        sorted.Length == 0 ? null : Percentiles.At(sorted, share);
 }
 
 /// <param name="Name">The route, or "library defaults".</param>

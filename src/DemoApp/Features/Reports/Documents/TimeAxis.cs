@@ -1,4 +1,5 @@
 using DemoApp.Features.Reports.Model;
+using DemoApp.Platform;
 
 namespace DemoApp.Features.Reports.Documents;
 
@@ -32,12 +33,10 @@ public sealed class TimeAxis
             var step = TickSteps.FirstOrDefault(seconds => Length <= seconds * MaxTicks, wholeHours);
             for (var offset = (long)Math.Ceiling((From - began) / step) * step; began + offset <= From + Length; offset += step)
             {
-                yield return (Label(offset), Share(began + offset));
+                yield return (ClockText.Format(offset), Share(began + offset));
             }
         }
     }
 
     internal double Share(double at) => Math.Clamp((at - From) * 100 / Length, 0, 100);
-
-    private static string Label(long offset) => $"{(offset < 0 ? "−" : "")}{Math.Abs(offset) / 60}:{Math.Abs(offset) % 60:00}";
 }

@@ -1,4 +1,5 @@
 using DemoApp.Features.Strategies;
+using DemoApp.Platform;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Room.Experiments;
@@ -38,6 +39,6 @@ internal sealed record Sample(ImmutableArray<ExperimentResult> Results, bool Are
     public ExperimentResult? FindMedian(ExperimentOutcome outcome)
     {
         ExperimentResult[] alike = [.. Results.Where(result => result.Outcome == outcome).OrderBy(result => result.WaitedMs)];
-        return alike is [] ? null : alike[(alike.Length - 1) / 2];
+        return alike is [] ? null : Percentiles.Median(alike);
     }
 }
