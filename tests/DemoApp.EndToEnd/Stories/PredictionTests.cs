@@ -130,16 +130,11 @@ public sealed class PredictionTests
     }
 
     [Fact]
-    public async Task Team_IsAskedAgainAfterStartingOver_AndKeepsAnAnswerOverARestart()
+    public async Task Team_KeepsAnAnswerOverARestart_AndItsResultAfterStartingOver()
     {
+        const string Decided = "pods decided 1 works=0 refused=1 timesOut=0 timesOut";
         await using var program = await DemoProgram.StartAsync("0.05", Team);
         await BecomesAsync(program, "pods open 0", "progress");
-        await AnswerAsync(program, 1, "pods", "works");
-        await program.BreakByKubectlAsync();
-        await BecomesAsync(program, "pods decided 1 works=1 refused=0 timesOut=0 timesOut, connections open 0", "progress");
-        await program.DoAsync(Requests.Reset);
-        await BecomesAsync(program, "pods open 0", "progress");
-
         using var browser = new HttpClient(new SocketsHttpHandler { CookieContainer = new CookieContainer() });
         (await browser.GetAsync(program.Address, Ct)).Dispose();
         (await browser.PostAsJsonAsync($"{program.Address}api/v1/predictions/pods", new { answer = "refused" }, Ct)).Dispose();
@@ -147,8 +142,16 @@ public sealed class PredictionTests
         await using var restarted = await DemoProgram.RestartAsync(program, Team);
         await restarted.HealthyAsync();
         (await browser.GetAsync(restarted.Address, Ct)).Dispose();
-
         await BecomesAsync(restarted, "pods open 1", "progress");
+
+        await restarted.BreakByKubectlAsync();
+        await BecomesAsync(restarted, $"{Decided}, connections open 0", "progress");
+        await restarted.DoAsync(Requests.Reset);
+        await BecomesAsync(restarted, Decided, "progress");
+        Assert.Equal(409, await AnswerAsync(restarted, 1, "pods", "timesOut"));
+
+        await restarted.BreakByKubectlAsync();
+        await BecomesAsync(restarted, $"{Decided}, connections open 0", "progress");
     }
 
     private static Task PressAsync(IPage phone, string answer) =>

@@ -1,22 +1,13 @@
 using System.Globalization;
 using DemoApp.Features.Drill;
-using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Room.Questions;
 using DemoApp.Features.Workshop;
-using DemoApp.Kubernetes;
 using Xunit;
 
 namespace DemoApp.Tests.ResultTables;
 
-/// <summary>Besides the words of <see cref="Situation"/>, a row has those of <see cref="TeamWords"/>, each for its observation.</summary>
+/// <summary>A row has the words of <see cref="TeamSituation"/>.</summary>
 public sealed class ProgressTableTests
 {
-    private static readonly string[] TeamWords =
-    [
-        "kubectl", "cart", "key", "drilling", "restoring", "solved", "gave-up", "interrupted", "changed", "deleted", "ran", "labels",
-        "rladmin-runs", "lost", "job", "unread", "go-on", "undecided", "unseen-kubectl", "left-incident",
-    ];
-
     [Fact]
     public void Progress_AfterEachObservation_IsAsTheTableSays() => Table.Check("progress.txt", Describe);
 
@@ -40,13 +31,13 @@ public sealed class ProgressTableTests
     [Fact]
     public void Feedback_AfterTheLastObservation_IsAsTheTableSays() => Table.Check("feedback.txt", row =>
     {
-        var view = Play(row).View;
+        var view = TeamSituation.Play(row).View;
         return [Field.List("step", $"{view.Step}", Field.If(view.IsWaiting, "waiting")),
             new("text", view.Feedback?.Text ?? "(none)"), new("command", view.Feedback?.Command ?? "")];
     });
 
     [Fact]
-    public void Team_InAnyStateForThreeMinutes_HasATickOrASentence()
+    public void Team_InAnyStateForFiveMinutes_HasATickOrASentence()
     {
         string[] paths =
         [
@@ -65,28 +56,15 @@ public sealed class ProgressTableTests
         Assert.All(Enumerable.Range(0, 400), _ =>
         {
             var state = string.Join(' ', choices.Select(words => words[random.Next(words.Length)]));
-            var row = $"{paths[random.Next(paths.Length)]}, {state}, {state}, {state} after=180";
-            var view = Play(row).View;
-            Assert.True(view.Steps.Single(step => step.Id == view.Step).IsDone == (view.Feedback is null), row);
+            var row = $"{paths[random.Next(paths.Length)]}, {state}, {state}, {state} after=300";
+            var view = TeamSituation.Play(row).View;
+            Assert.True(view.Steps.Single(step => step.Id == view.Step).IsDone || view.Feedback is not null, row);
         });
-    }
-
-    private static (ProgressView View, List<string> Steps) Play(string row)
-    {
-        var observations = row.Split(", ").Select(words => words.Split(' ')).ToArray();
-        var record = new ProgressRecord(TeamStep.Connect, Situation.Start);
-        List<string> steps = [];
-        foreach (var (index, words) in observations.Index())
-        {
-            record = Observe(record, words, Situation.Play(string.Join(", ", observations[..(index + 1)].Select(WithoutTeamWords))));
-            steps.Add($"{record.Step}");
-        }
-        return (ProgressView.From("team-1", record, default), steps);
     }
 
     private static Field[] Describe(string row)
     {
-        var (view, steps) = Play(row);
+        var (view, steps, _) = TeamSituation.Play(row);
         var outage = view.Outage;
         return
         [
@@ -100,72 +78,6 @@ public sealed class ProgressTableTests
             Field.List("drills", view.Drills.Select(drill => $"{drill.Incident} {drill.Outcome} in {drill.Seconds} s")),
         ];
     }
-
-    private static ProgressRecord Observe(ProgressRecord record, string[] words, Situation situation)
-    {
-        var world = situation.World;
-        foreach (var word in words.Select(word => word.Split('=')).Where(word => word is ["solved" or "gave-up" or "interrupted", _]))
-        {
-            record = ProgressRules.AddDrill(record, EndDrill(word[0], int.Parse(word[1], CultureInfo.InvariantCulture), world.Now));
-        }
-
-        record = record with { Predictions = words.Contains("undecided") ? [new(Question.Pods.Id, PredictionState.Closed, default)] : [] };
-        if (words.Contains("go-on"))
-        {
-            record = ProgressRules.GoOn(record, world.Now);
-        }
-
-        var drill = new DrillView(words.Contains("drilling") ? DrillStatus.Running : DrillStatus.None, true, [])
-        {
-            Restoring = words.Contains("restoring"),
-            NeedsReset = words.Contains("left-incident"),
-        };
-        return ProgressRules.Next(record, new(world.Now, world.DiagnoseAll(), world.Clusters, world.Interventions, drill)
-        {
-            HasKubectlCalled = words.Contains("kubectl"),
-            HasCartChanged = words.Contains("cart"),
-            Pace = world.Pace,
-            SeesKubectl = !words.Contains("unseen-kubectl"),
-            HasKey = world.Answers("a") ? words.Contains("key") : null,
-            Writes = [.. words.Select(word => word.Split('=')).Select(ToWrite).OfType<ClusterWrite>()],
-            Objects = words.Contains("unread") ? null : (FindValue(words, "labels") ?? "-/-").Split('/').Zip(world.Names).ToDictionary(
-                pair => pair.Second, pair => new HandoutObjects(pair.First == "-" ? null : pair.First, words.Contains("job"))),
-            IsDatabaseRecovering = words.Contains("rladmin-runs"),
-            Lost = FindValue(words, "lost") is { } lost ? $"the {lost}" : null,
-        });
-    }
-
-    private static string? FindValue(string[] words, string name) =>
-        words.Select(word => word.Split('=')).FirstOrDefault(word => word[0] == name)?[1];
-
-    private static ClusterWrite? ToWrite(string[] word)
-    {
-        var write = new ClusterWrite(default, "a", "update", word[^1], "redis", "name", new Dictionary<string, string?>(), []);
-        return word[0] switch
-        {
-            "changed" => write,
-            "deleted" => write with { Verb = "delete" },
-            "ran" => write with { Verb = "exec", Kind = "Pod", Command = word[1].Split('+') },
-            _ => null,
-        };
-    }
-
-    private static DrillRecord EndDrill(string word, int incident, DateTimeOffset now)
-    {
-        var (id, hint) = ($"drill-{incident}", new Hint("Look."));
-        var isSolved = word == "solved";
-        return new(id, incident, new("a", "b", "name", false, []), new("symptom", hint, hint, hint, "cause", "lesson"), new(id, []))
-        {
-            Status = isSolved ? DrillStatus.Solved : DrillStatus.GivenUp,
-            IsRepaired = isSolved ? true : null,
-            WantsRestore = word == "gave-up",
-            StartedAt = now.AddSeconds(-incident),
-            EndedAt = now,
-        };
-    }
-
-    private static string WithoutTeamWords(string[] words) =>
-        string.Join(' ', words.Where(word => !TeamWords.Contains(word.Split('=')[0])).Prepend("ok"));
 
     private static double Seconds(DateTimeOffset at) => (at - Situation.Start).TotalSeconds;
 }

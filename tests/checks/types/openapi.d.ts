@@ -1599,6 +1599,7 @@ export interface components {
         };
         ProgressView: {
             at: string;
+            createdAt: string;
             drills: components["schemas"]["TeamDrillView"][];
             feedback?: (components["schemas"]["TeamFeedback"] | (never | null)) | null;
             isDrilling: boolean;

@@ -25,7 +25,7 @@
         - listitem:
           - button "Repair" [expanded]
           - heading "Recover the database, and send the shop back to it." [level=2]
-          - paragraph: First look for your mug in the cart, which the other cluster has kept, like your key. The operator has brought back the pods, but the database needs its files from disk.
+          - paragraph: Whoever added the mug still has it in their cart, because the other cluster has kept it, like your key. The operator has brought back the pods, but the database needs its files from disk.
           - paragraph: Only some connections get a reply, so about half of the plain clients hang. Calico only lists endpoints, and Kubernetes sends connections to every ready one, also to the silent database. The shop does not hang, because it reconnects until a connection answers.
           - group "The commands":
             - code: kubectl --context demo-clusterb exec demo-clusterb-0 -- redis-cli -h testdb -p 11069 GET hello
@@ -65,16 +65,16 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 65s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 6m32s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 32s":
-            - row "demo-clustera-1 2/2 Running 0 30s":
-            - row "demo-clustera-2 2/2 Running 0 29s":
+            - row "demo-clustera-0 2/2 Running 0 2m40s":
+            - row "demo-clustera-1 2/2 Running 0 2m27s":
+            - row "demo-clustera-2 2/2 Running 0 2m21s":
       - heading "testdb-federated endpoints" [level=3]
       - list:
         - listitem:
@@ -86,8 +86,8 @@
           - code: 10.244.1.2
           - text: Serving
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 29 s, then 500 for 8 s, then 504 for 22 s, then 200 for 2 s."
-        - listitem: "Database in demo-clustera: serving for at least 29 s, then down for 8 s, then silent for 24 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 1 min 12 s, then 500 for 44 s, then 504 for 2 min, then 200 for 3 s."
+        - listitem: "Database in demo-clustera: serving for at least 1 min 12 s, then down for 45 s, then silent for 2 min 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -131,15 +131,16 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500
-#   504 · 22 s
+#   500 · 44 s
+#   504 · 2 min
 #   Database
 #   serving
-#   silent · 24 s
+#   down · 45 s
+#   silent · 2 min 2 s
+#   −4:00
+#   −3:00
 #   −2:00
-#   −1:30
 #   −1:00
-#   −0:30
 #   now
 #   Break
 #   Fail over

@@ -9,7 +9,7 @@
       - /url: /admin
   - timer "Time"
 - main:
-  - heading "Given up after 0.5 s, without hints" [level=2]
+  - heading "Given up after 1 s, without hints" [level=2]
   - paragraph: "Drill 6: A busy day."
   - heading "Outcome" [level=3]
   - paragraph: No damage was seen.
@@ -41,5 +41,5 @@
   - heading "Debriefs" [level=2]
   - list:
     - listitem:
-      - 'link "A busy day: given up after 0:00"':
-        - /url: /drill?debrief=0e602e744126
+      - 'link "A busy day: given up after 0:01"':
+        - /url: /drill?debrief=c80e6375a576

@@ -61,19 +61,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 43s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 4m40s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 10s":
-            - row "demo-clustera-1 2/2 Running 0 8s":
-            - row "demo-clustera-2 2/2 Running 0 7s":
+            - row "demo-clustera-0 2/2 Running 0 48s":
+            - row "demo-clustera-1 2/2 Running 0 35s":
+            - row "demo-clustera-2 2/2 Running 0 29s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 29 s, then 500 for 8 s, then 504 for 2 s."
-        - listitem: "Database in demo-clustera: serving for at least 29 s, then down for 8 s, then silent for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 1 min 4 s, then 500 for 44 s, then 504 for 11 s."
+        - listitem: "Database in demo-clustera: serving for at least 1 min 4 s, then down for 45 s, then silent for 10 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -85,7 +85,7 @@
 #   demo-clustera
 #   Shop
 #   504 Timeout
-#   for 2 s
+#   for 11 s
 #   Service
 #   testdb
 #   1 endpoint
@@ -117,13 +117,15 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 8 s
+#   500 · 44 s
+#   504
 #   Database
 #   serving
-#   down · 8 s
+#   down · 45 s
+#   silent
+#   −2:00
+#   −1:30
 #   −1:00
-#   −0:45
 #   −0:30
-#   −0:15
 #   now
 #   Break

@@ -3,9 +3,6 @@ namespace DemoApp.Features.Workshop;
 /// <summary>Decides when a team is told the first of its step's <see cref="StepConditions"/> that does not hold. It is pure.</summary>
 internal static class FeedbackRules
 {
-    /// <summary>A command that the API server refuses, or that reaches another cluster, leaves no attempt behind.</summary>
-    private static readonly TimeSpan DelayWithoutAttempt = TimeSpan.FromMinutes(1);
-
     /// <summary>The pods take the longest, which is about a minute at the default pace.</summary>
     private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(3);
 
@@ -21,6 +18,12 @@ internal static class FeedbackRules
         {
             return new($"The lab has lost {lost}. Press Start over to get it back.", Command: null) { NeedsReset = true };
         }
+        if (record.HasRepaired && facts is { Broken.Facts.Name: var broken, HasDrillIncident: false })
+        {
+            return new(
+                $"The database in {broken} is down. Your first outage stays your result. Recover the database once its pods are back.",
+                HandoutCommands.Recover(broken));
+        }
         if (record.IsAtFollowUp || StepConditions.FindUnmet(record.Step, record, facts) is not { } unmet)
         {
             return null;
@@ -34,6 +37,6 @@ internal static class FeedbackRules
         {
             return (record.Attempt?.At ?? record.Since) + (MaxWait * Math.Max(1, pace));
         }
-        return record.Attempt is { } attempt ? attempt.At + Attempt.GracePeriod : record.Since + DelayWithoutAttempt;
+        return record.Attempt is { } attempt ? attempt.At + Attempt.GracePeriod : record.Since + unmet.Delay;
     }
 }

@@ -1,15 +1,22 @@
 using System.Text.Json.Serialization;
 using DemoApp.Features.Drill;
 using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Room.Questions;
 
 namespace DemoApp.Features.Workshop;
 
-/// <summary>What a team has done, as progress.json stores it.</summary>
+/// <summary>
+/// What a team has done, as progress.json stores it. A decided prediction, an ended drill, and the first repaired outage with its ticks and
+/// figures are kept until the lab is replaced.
+/// </summary>
 internal sealed record ProgressRecord(TeamStep Step, DateTimeOffset Since)
 {
     public const int NewestFormat = 1;
 
     public int Format { get; } = NewestFormat;
+
+    /// <summary>When the lab was made. Records of 0.15.0 and earlier lack it, and get the time at which their step began.</summary>
+    public DateTimeOffset CreatedAt { get; init; } = Since;
 
     public bool HasConnected { get; init; }
 
@@ -20,15 +27,15 @@ internal sealed record ProgressRecord(TeamStep Step, DateTimeOffset Since)
 
     public bool IsDrilling { get; init; }
 
-    /// <summary>The outage that goes on, or else the last one.</summary>
+    /// <summary>The handout's outage. A new one replaces it only if Start over has abandoned it.</summary>
     public OutageRecord? Outage { get; init; }
 
-    /// <summary>The last repaired outage before <see cref="Outage"/>.</summary>
+    /// <summary>The last repaired outage before <see cref="Outage"/>. Only 0.15.0 and earlier set it, at a second break.</summary>
     public OutageRecord? EarlierOutage { get; init; }
 
     public ImmutableArray<EndedDrill> Drills { get; init; } = [];
 
-    /// <summary>The questions about the first outage that is not abandoned.</summary>
+    /// <summary>The team's questions, in the order in which they were asked.</summary>
     public ImmutableArray<Prediction> Predictions { get; init; } = [];
 
     /// <summary>The time on each step before <see cref="Since"/>. A team can come back to a step.</summary>
@@ -64,18 +71,24 @@ internal sealed record ProgressRecord(TeamStep Step, DateTimeOffset Since)
     [JsonIgnore]
     public int PlayedDrills => Drills.Count(drill => !drill.WasInterrupted);
 
-    /// <summary>The outage that counts. Starting over in a second one leaves the first as the result.</summary>
+    /// <summary>The outage that counts.</summary>
     [JsonIgnore]
-    public OutageRecord? Result => Outage is { Status: TeamOutageStatus.Abandoned } ? EarlierOutage ?? Outage : Outage;
+    public OutageRecord? Result => Outage is { Status: TeamOutageStatus.Repaired } ? Outage : EarlierOutage ?? Outage;
+
+    /// <summary>Whether the team has its result, so that any later outage has only its report.</summary>
+    [JsonIgnore]
+    public bool HasRepaired => Result is { Status: TeamOutageStatus.Repaired };
 
     private bool HasFailedOver => Outage?.Done.Contains(TeamStep.FailOver) == true;
+
+    public Prediction? FindPrediction(Question question) => Predictions.FirstOrDefault(asked => asked.Id == question.Id);
 
     /// <summary>Returns <see cref="StepSeconds"/> with the time on the current step.</summary>
     public ImmutableDictionary<TeamStep, double> CountStepSeconds(DateTimeOffset now) =>
         StepSeconds.SetItem(Step, Math.Round(StepSeconds.GetValueOrDefault(Step) + Math.Max(0, (now - Since).TotalSeconds), 1));
 }
 
-/// <summary>A cluster recovery that was not part of a drill.</summary>
+/// <summary>A cluster recovery that was not part of a drill, a lesson or a talk.</summary>
 internal sealed record OutageRecord(string Cluster, DateTimeOffset BeganAt, TeamOutageStatus Status)
 {
     public ImmutableArray<TeamStep> Done { get; init; } = [TeamStep.Break];
@@ -88,14 +101,18 @@ internal sealed record OutageRecord(string Cluster, DateTimeOffset BeganAt, Team
     /// <summary>Whether the figures have stopped changing.</summary>
     public bool IsMeasured { get; init; }
 
+    /// <summary>Whether the team has federated before it could answer the second question, and has not started the ten clients.</summary>
+    public bool AwaitsClients { get; init; }
+
     public DateTimeOffset? FailedOverAt { get; init; }
 
     public DateTimeOffset? RepairedAt { get; init; }
 
     public OutageRecord WithDone(TeamStep step) => Done.Contains(step) ? this : this with { Done = Done.Add(step) };
 
+    /// <summary>Notes that an operation has worked on the step, unless that is done already.</summary>
     public OutageRecord WithOperation(TeamStep step) =>
-        WithoutKubectl.Contains(step) ? this : this with { WithoutKubectl = WithoutKubectl.Add(step) };
+        WithoutKubectl.Contains(step) || Done.Contains(step) ? this : this with { WithoutKubectl = WithoutKubectl.Add(step) };
 }
 
 internal sealed record OutageFigures(string Report, double? DowntimeSeconds, ImmutableArray<OutageBand> Bands);

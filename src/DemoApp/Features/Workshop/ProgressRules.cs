@@ -1,5 +1,6 @@
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Drill;
+using DemoApp.Features.Room.Questions;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Workshop;
@@ -23,7 +24,7 @@ internal static class ProgressRules
             ShopStatus = FindShopStatus(facts),
         };
         record = record with { HasStake = record.HasStake || StepConditions.Hold(TeamStep.Stake, record, facts) };
-        record = FindPosition(record, facts);
+        record = FindPosition(CloseFigures(record, facts), facts);
         record = record with { Attempt = Attempt.Next(before, record, facts) };
         if ((record.Step, record.NextTask, record.IsDrilling) != (before.Step, before.NextTask, before.IsDrilling))
         {
@@ -55,6 +56,18 @@ internal static class ProgressRules
         return record with { Drills = [.. record.Drills.Where(known => known.Id != drill.Id).Append(ended).TakeLast(MaxDrills)] };
     }
 
+    /// <summary>A failure that begins while the result's report is open becomes a part of that report, but not of the result.</summary>
+    private static ProgressRecord CloseFigures(ProgressRecord record, TeamFacts facts)
+    {
+        if (record.Outage is not { Status: TeamOutageStatus.Repaired, IsMeasured: false } outage)
+        {
+            return record;
+        }
+
+        var isBrokenAgain = facts.Clusters.Any(cluster => cluster.InRecovery || cluster.Facts.IsRecoveryRequested);
+        return isBrokenAgain || facts.IsExercising ? record with { Outage = outage with { IsMeasured = true } } : record;
+    }
+
     private static ProgressRecord FindPosition(ProgressRecord record, TeamFacts facts)
     {
         if (facts.HasDrillIncident)
@@ -66,20 +79,24 @@ internal static class ProgressRules
             return record;
         }
 
-        var mayBegin = record.Outage is not { Status: TeamOutageStatus.Running } && !facts.IsResetting;
+        var mayBegin = record.Result is null or { Status: TeamOutageStatus.Abandoned } && !facts.IsResetting && !facts.IsExercising;
         if (mayBegin && StepConditions.Hold(TeamStep.Break, record, facts))
         {
             record = BeginOutage(record, facts.Broken!, facts);
         }
 
         var subject = facts.Clusters.FirstOrDefault(cluster => cluster.Facts.Name == record.Outage?.Cluster);
-        if (record.Step is < TeamStep.Watch or > TeamStep.Reset || subject is null)
+        if (record.Step is < TeamStep.Watch or > TeamStep.Reset || subject is null || record.Outage != record.Result)
         {
             return record with { Step = FindStepOutsideOutage(record) };
         }
 
         record = record with { Outage = NoteOperations(record, facts) };
-        return subject.IsUnrepaired ? FollowOutage(record, subject, facts) : FollowCleanup(record, subject, facts);
+        if (!subject.IsUnrepaired)
+        {
+            return FollowCleanup(record, subject, facts);
+        }
+        return record.HasRepaired ? record : FollowOutage(record, subject, facts);
     }
 
     private static ProgressRecord BeginOutage(ProgressRecord record, ClusterDiagnosis cluster, TeamFacts facts)
@@ -87,14 +104,12 @@ internal static class ProgressRules
         var outage = new OutageRecord(cluster.Facts.Name, cluster.OpenIncident!.BeganAt, TeamOutageStatus.Running);
         if (facts.Operations.Any(operation => operation.Intent == Intent.Fail && WasRunning(operation, outage.BeganAt)))
         {
-            outage = outage.WithOperation(TeamStep.Break);
+            outage = outage with { WithoutKubectl = [TeamStep.Break] };
         }
-
-        var earlier = record.Outage is { Status: TeamOutageStatus.Repaired } ? record.Outage : record.EarlierOutage;
-        return record with { Step = TeamStep.Watch, Since = facts.At, Outage = outage, EarlierOutage = earlier };
+        return record with { Step = TeamStep.Watch, Since = facts.At, Outage = outage };
     }
 
-    /// <summary>An operation belongs to the step during which it started.</summary>
+    /// <summary>An operation belongs to the step during which it started. <see cref="Tick"/> notes a reset, which can span two.</summary>
     private static OutageRecord NoteOperations(ProgressRecord record, TeamFacts facts)
     {
         var outage = record.Outage!;
@@ -104,7 +119,7 @@ internal static class ProgressRules
             {
                 (Intent.Reroute, TeamStep.FailOver) => outage.WithOperation(TeamStep.FailOver),
                 (Intent.Repair, _) or (Intent.Reroute, TeamStep.Repair) => outage.WithOperation(TeamStep.Repair),
-                (Intent.Reset or Intent.Reroute, TeamStep.Reset) => outage.WithOperation(TeamStep.Reset),
+                (Intent.Reroute, TeamStep.Reset) => outage.WithOperation(TeamStep.Reset),
                 _ => outage,
             };
         }
@@ -113,7 +128,7 @@ internal static class ProgressRules
 
     private static ProgressRecord FollowOutage(ProgressRecord record, ClusterDiagnosis cluster, TeamFacts facts)
     {
-        var outage = record.Outage!;
+        var outage = record.Outage! with { AwaitsClients = AwaitsClients(record, cluster.Facts, facts) };
         if (outage.FailedOverAt is null && facts.IsServedByPeer(cluster.Facts))
         {
             outage = outage with { FailedOverAt = facts.At };
@@ -130,6 +145,16 @@ internal static class ProgressRules
         var hasLeftFailover = outage.Done.Contains(TeamStep.FailOver) && !MayTryClients(record, cluster.Facts, facts);
         var step = hasLeftFailover || record.Step == TeamStep.Repair ? TeamStep.Repair : TeamStep.FailOver;
         return record with { Step = step, Outage = outage.WithDone(TeamStep.Watch) };
+    }
+
+    private static bool AwaitsClients(ProgressRecord record, ClusterFacts cluster, TeamFacts facts)
+    {
+        var isEarly = record.Step == TeamStep.Watch || record.FindPrediction(Question.Connections) is null;
+        if (isEarly && facts.Snapshot(cluster.Name).HasFederatedPeer)
+        {
+            return true;
+        }
+        return record.Outage!.AwaitsClients && !facts.Writes.Any(write => write.Kind == "Job");
     }
 
     /// <summary>The clients need the federated Service, and a database that is still silent.</summary>
@@ -159,14 +184,21 @@ internal static class ProgressRules
             return record with { Step = TeamStep.Repair, Outage = outage };
         }
 
-        outage = outage.WithDone(TeamStep.Repair);
+        outage = Tick(outage, TeamStep.Repair, facts);
         if (!StepConditions.Hold(TeamStep.Reset, record, facts))
         {
             return record with { Step = TeamStep.Reset, Outage = outage };
         }
 
         var hadSomethingToReset = record.Step == TeamStep.Reset || outage.Done.Contains(TeamStep.FailOver);
-        return record with { Step = FindDrillStep(record), Outage = hadSomethingToReset ? outage.WithDone(TeamStep.Reset) : outage };
+        return record with { Step = FindDrillStep(record), Outage = hadSomethingToReset ? Tick(outage, TeamStep.Reset, facts) : outage };
+    }
+
+    /// <summary>Once the database is repaired, Start over does whatever is left of the handout.</summary>
+    private static OutageRecord Tick(OutageRecord outage, TeamStep step, TeamFacts facts)
+    {
+        var wasReset = facts.Operations.Any(operation => operation.Intent == Intent.Reset && operation.StartedAt >= outage.RepairedAt);
+        return (wasReset ? outage.WithOperation(step) : outage).WithDone(step);
     }
 
     private static OutageRecord EndOutage(OutageRecord outage, ClusterDiagnosis cluster, TeamFacts facts)
@@ -188,7 +220,7 @@ internal static class ProgressRules
 
     private static TeamStep FindStepOutsideOutage(ProgressRecord record) => record switch
     {
-        { Result.Status: TeamOutageStatus.Repaired } => FindDrillStep(record),
+        { HasRepaired: true } => FindDrillStep(record),
         { HasStake: true } => TeamStep.Break,
         { HasConnected: true } => TeamStep.Stake,
         _ => TeamStep.Connect,

@@ -15,7 +15,7 @@ namespace DemoApp.Features.Workshop;
 /// <param name="IsDrilling">Whether a drill is running.</param>
 /// <param name="Steps">All steps in their order.</param>
 /// <param name="ShopStatus">200, 500 or 504. It is that of a shop that fails, if one does. Null if it is not known.</param>
-/// <param name="Outage">The handout's outage. Null before the break. No drill replaces it.</param>
+/// <param name="Outage">The handout's outage. Null before the break. Once it is repaired, nothing replaces it.</param>
 /// <param name="Drills">The drills that have ended, the oldest first.</param>
 /// <param name="Feedback">What the step still lacks, after an attempt or a minute. Null if nothing, or if it only needs time.</param>
 internal sealed record ProgressView(
@@ -23,6 +23,9 @@ internal sealed record ProgressView(
     ImmutableArray<TeamStepView> Steps, int? ShopStatus, TeamOutageView? Outage, ImmutableArray<TeamDrillView> Drills,
     TeamFeedback? Feedback)
 {
+    /// <summary>When the lab was made. A reset and a restart keep it.</summary>
+    public DateTimeOffset CreatedAt { get; init; }
+
     /// <summary>The questions that the team has been asked about its first outage. During a drill, it has only results.</summary>
     public ImmutableArray<PredictionView> Predictions { get; init; } = [];
 
@@ -35,14 +38,16 @@ internal sealed record ProgressView(
         var outage = record.Result is { } result ? TeamOutageView.From(result) : null;
         return new(
             team, now, record.Step, record.Step.Title(), record.Since, isWaiting, record.IsDrilling, [.. steps], record.ShopStatus, outage,
-            [.. record.Drills.Select(TeamDrillView.From)], record.Feedback);
+            [.. record.Drills.Select(TeamDrillView.From)], record.Feedback)
+        {
+            CreatedAt = record.CreatedAt,
+        };
 
         double? FindSeconds(TeamStep step) => seconds.TryGetValue(step, out var time) ? time : null;
     }
 
     private static bool IsDone(TeamStep step, ProgressRecord record) => step switch
     {
-        _ when step == record.Step => record.IsAtFollowUp,
         TeamStep.Connect => record.HasConnected,
         TeamStep.Stake => record.HasStake,
         TeamStep.FirstDrill => record.PlayedDrills >= 1,

@@ -1,5 +1,6 @@
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Room.Questions;
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Federation;
 using DemoApp.Redis;
@@ -12,6 +13,9 @@ internal sealed record StepCondition(bool Holds, string Text, string? Command = 
 {
     /// <summary>Whether it comes to hold by itself, unless something else is wrong with the lab.</summary>
     public bool NeedsTime { get; init; }
+
+    /// <summary>When it is named without an attempt. A command that is refused, or that reaches another cluster, is none.</summary>
+    public TimeSpan Delay { get; init; } = TimeSpan.FromMinutes(1);
 }
 
 /// <summary>
@@ -22,6 +26,9 @@ internal static class StepConditions
 {
     private const string Own = ClusterConfig.Own, Federated = ClusterConfig.Federated;
     private const string Label = HandoutObjects.LabelName, LabelValue = "yes";
+
+    /// <summary>The agenda gives a team this long for its report or its debrief.</summary>
+    private static readonly TimeSpan ReadingTime = TimeSpan.FromMinutes(5);
 
     public static bool Hold(TeamStep step, ProgressRecord record, TeamFacts facts) => FindUnmet(step, record, facts) is null;
 
@@ -71,7 +78,8 @@ internal static class StepConditions
         yield return Await(!broken.InRecovery, $"The operator has not brought back the pods in {broken.Facts.Name}.");
 
         // The second question opens only with the first one's result, and must come before the next step's commands.
-        var awaitsResult = record is { Step: TeamStep.Watch, Attempt: null, Predictions: [{ State: PredictionState.Closed }] };
+        var awaitsResult = record is { Step: TeamStep.Watch, Attempt: null }
+            && record.FindPrediction(Question.Pods) is { State: PredictionState.Closed };
         yield return Await(!awaitsResult, "The lab has not observed the answer to the question.");
     }
 
@@ -149,7 +157,7 @@ internal static class StepConditions
     private static IEnumerable<StepCondition> ListDrill(bool isPlayed, TeamFacts facts)
     {
         yield return new(isPlayed || !facts.Drill.NeedsReset, "The last drill has left the lab broken. Press Start over.");
-        yield return new(isPlayed, "No drill is running. Start one on the page /drill.");
+        yield return new(isPlayed, "No drill is running. Start one on the page /drill.") { Delay = ReadingTime };
     }
 
     private static StepCondition HasLabel(string cluster, string? value)

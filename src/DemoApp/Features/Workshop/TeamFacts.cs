@@ -45,6 +45,9 @@ internal sealed record TeamFacts(
 
     public bool IsResetting => Operations.Any(operation => operation is { Intent: Intent.Reset, FinishedAt: null });
 
+    /// <summary>Whether a talk, a lesson or a drill is running. What it breaks is not the team's outage.</summary>
+    public bool IsExercising => Operations.Any(operation => operation is { Intent: Intent.Present or Intent.Exercise, FinishedAt: null });
+
     public bool AreClustersKnown => Clusters.All(cluster => cluster.Facts is { IsCurrent: true, IsListed: true, IsStarting: false });
 
     /// <summary>A cluster whose outage is not repaired yet, or null.</summary>

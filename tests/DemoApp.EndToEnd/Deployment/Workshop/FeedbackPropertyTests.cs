@@ -51,6 +51,7 @@ public sealed partial class FeedbackPropertyTests
         await PlayAsync(program, "Repair", random);
         await PlayAsync(program, "Clean up", random);
         Assert.Equal("", await ListLeftoversAsync(program));
+        await DisturbAsync(program, random);
     }
 
     [Fact]
@@ -81,6 +82,48 @@ public sealed partial class FeedbackPropertyTests
         await AwaitAsync(program, "the feedback's end", seen => !HasFeedback(seen));
 
         static bool NeedsReset(JsonNode seen) => (bool?)seen["feedback"]?["needsReset"] == true;
+    }
+
+    /// <summary>Breaks again, plays a lesson and starts over in a random order, and then restarts. None of it changes the result.</summary>
+    private static async Task DisturbAsync(DemoProgram program, Random random)
+    {
+        Func<Task>[] actions =
+        [
+            () => BreakAgainAsync(program), () => program.DoAsync(Requests.Reset),
+            () => program.DoAsync("""{"kind":"lesson","lesson":"break-prepared"}"""),
+        ];
+        random.Shuffle(actions);
+        var stored = Path.Combine(program.DataDirectory, "progress.json");
+        await Until.TrueAsync("final figures", () => (bool)JsonNode.Parse(File.ReadAllText(stored))!["outage"]!["isMeasured"]!);
+        var result = await ReadResultAsync(program);
+        foreach (var action in actions)
+        {
+            await program.HealthyAsync();
+            await action();
+            Assert.Equal(result, await ReadResultAsync(program));
+        }
+
+        await program.InterruptAsync();
+        await using var restarted = await DemoProgram.RestartAsync(program, Team);
+        Assert.Equal(result, await ReadResultAsync(restarted));
+    }
+
+    private static async Task BreakAgainAsync(DemoProgram program)
+    {
+        await PasteAsync(program, Blocks["Break"]);
+        var feedback = (await AwaitAsync(program, "feedback on the second break", HasFeedback))["feedback"]!;
+        Assert.Contains("Your first outage stays your result.", $"{feedback["text"]}", StringComparison.Ordinal);
+        await Until.SeenAsync("the pods", program.ClusterAsync, cluster => $"{cluster["diagnosis"]!["phase"]}" == "AwaitingRepair");
+        await FollowAsync(program, feedback);
+        await AwaitAsync(program, "the feedback's end", seen => !HasFeedback(seen));
+    }
+
+    private static async Task<string> ReadResultAsync(DemoProgram program)
+    {
+        var progress = await AwaitAsync(program, "the progress", _ => true);
+        var ticks = progress["steps"]!.AsArray().Where(step => (bool)step!["isDone"]!).Select(step => step!["id"]);
+        var questions = progress["predictions"]!.AsArray().Select(asked => $"{asked!["openedAt"]} {asked["result"]}");
+        return $"{progress["createdAt"]} {string.Join(' ', ticks)} {string.Join(' ', questions)} {progress["outage"]!.ToJsonString()}";
     }
 
     private static async Task PlayAsync(DemoProgram program, string step, Random random)

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using DemoApp.Features.Drill;
 using DemoApp.Features.Workshop;
 using DemoApp.Platform.Files;
+using DemoApp.Tests.ResultTables;
 using Microsoft.Extensions.Logging.Abstractions;
 using Xunit;
 
@@ -61,6 +62,27 @@ public sealed class ProgressStoreTests : IDisposable
         Open().Update(record => record with { Step = TeamStep.Done, StepSeconds = record.CountStepSeconds(record.Since.AddSeconds(42)) });
 
         Assert.Equal([null, null, 42, null], Open().Current!.Steps.Take(4).Select(step => step.Seconds));
+    }
+
+    [Theory]
+    [InlineData("6691f739-second-break.json", "earlierOutage")]
+    [InlineData("6691f739-second-repair.json", "outage")]
+    public void File_WithASecondOutage_KeepsBoth_AndHasARepairedOneAsItsResult(string name, string result)
+    {
+        File.Copy(Path.Combine(ContentRoot.Find(AppContext.BaseDirectory), "tests", "data", "progress", name), FilePath);
+        var stored = JsonNode.Parse(File.ReadAllText(FilePath))!;
+        var world = Situation.Play("ok").World;
+        var store = Open();
+
+        store.Update(record => ProgressRules.Next(record, new(world.Now, world.DiagnoseAll(), [], [], new(DrillStatus.None, true, []))));
+
+        var (view, written) = (Open().Current!, JsonNode.Parse(File.ReadAllText(FilePath))!);
+        Assert.Equal(
+            (TeamStep.FirstDrill, (double)stored[result]!["figures"]!["downtimeSeconds"]!, (DateTimeOffset)stored["since"]!),
+            (view.Step, view.Outage!.DowntimeSeconds, view.CreatedAt));
+        Assert.True(JsonNode.DeepEquals(stored["predictions"], written["predictions"]));
+        Assert.All(["outage", "earlierOutage"], outage => Assert.All(
+            stored[outage]!.AsObject(), field => Assert.True(JsonNode.DeepEquals(field.Value, written[outage]![field.Key]), field.Key)));
     }
 
     [Fact]

@@ -112,7 +112,9 @@ function recapOf(feed, progress, step, browser) {
     if (isUsual) return { predicted: result?.predicted ?? null, text: failOver.after, command: null };
     return result && { ...result, command: null };
   }
-  const result = resultOf(progress, QUESTIONS[step], browser);
+  // A team that has failed over early is asked the second question only now, and has not read the first one's result.
+  const earlier = step === "failOver" && step === progress.step ? resultOf(progress, "pods", browser) : null;
+  const result = resultOf(progress, QUESTIONS[step], browser) ?? earlier;
   return result && { ...result, command: null };
 }
 

@@ -34,7 +34,7 @@ internal sealed class TeamFigures(ProgressStore progress, RunBook runs, ReportSh
 
     private async Task MeasureAsync(CancellationToken ct)
     {
-        if (progress.Record is not { Outage: { IsMeasured: false } outage } before)
+        if (progress.Record is not { Outage: { IsMeasured: false } outage } before || outage != before.Result)
         {
             return;
         }
@@ -45,8 +45,8 @@ internal sealed class TeamFigures(ProgressStore progress, RunBook runs, ReportSh
         var report = id is null || before.IsDrilling ? null : await reports.FindAsync(id, ct);
         var figures = report is null ? outage.Figures : ReadFigures(report, outage);
         var isMeasured = !isRunning && report is not { Status: "running" };
-        progress.Update(record => record.Outage?.BeganAt == outage.BeganAt
-            ? record with { Outage = record.Outage with { Figures = figures, IsMeasured = isMeasured } }
+        progress.Update(record => record.Outage is { IsMeasured: false } open && open.BeganAt == outage.BeganAt
+            ? record with { Outage = open with { Figures = figures, IsMeasured = isMeasured } }
             : record);
     }
 }
