@@ -15,9 +15,11 @@
  * @property {number | null} shopStatus
  * @property {number | null} secondsOnStep
  * @property {boolean} mayNeedHelp
+ * @property {boolean} showsResults
  * @property {boolean} showsOutage
  * @property {string | null} feedback
  * @property {string} note
+ * @property {string} results
  * @property {Progress | null} progress
  * @property {StartOver | null} startOver
  * @typedef {{ id: string, text: string, count: number, observed: number }} TallyAnswer

@@ -30,11 +30,11 @@ function createRow(name) {
     el("th", { scope: "row" }, el("a", { target: "_blank", rel: "noopener", title: name }, name)),
     el("td.board-step", {}, el("span.board-pips", { role: "img" }), el("span.board-title")),
     el("td.number.board-time", {}, el("span.board-clock"), el("span.visually-hidden", {}, " May need help.")),
-    el("td", {}, el("span.state")),
+    el("td.board-shop", {}, el("span.state")),
+    el("td.board-message", {}, el("span")),
     el("td.board-outage", {}, el("div.board-track", { role: "img" }, el("div.board-bands"), el("div.board-annotations"))),
     el("td.number.board-downtime", {}, el("span.board-clock")),
-    el("td.board-notes", {}, el("span")),
-    el("td.board-message", { colspan: 6 }));
+    el("td.board-notes", {}, el("span")));
   return el("tbody", {}, figures, el("tr.board-feedback", {}, el("td"), el("td", { colspan: 6 })));
 }
 
@@ -49,12 +49,13 @@ function drawRow(row, team, scaleSeconds) {
   row.classList.toggle("board-stuck", team.mayNeedHelp);
   row.classList.toggle("board-gone", team.isGone);
   row.classList.toggle("board-unreachable", !team.reachable);
+  row.classList.toggle("board-has-results", team.showsResults);
   row.classList.toggle("board-has-feedback", Boolean(team.feedback));
   setLongText(find(".board-feedback [colspan]"), team.feedback ?? "");
-  if (!team.reachable || !team.progress) {
-    setLongText(find(".board-message"), team.note);
-    return;
-  }
+  // The message takes the place of the step, its clock and the shop, and also that of the results if there are none.
+  find(".board-message").setAttribute("colspan", team.showsResults ? "3" : "6");
+  setLongText(find(".board-message span"), team.reachable ? "" : team.note);
+  if (!team.progress) return;
 
   const outage = team.showsOutage ? team.progress.outage : null;
   drawPips(find(".board-pips"), team.progress.steps);
@@ -64,7 +65,7 @@ function drawRow(row, team, scaleSeconds) {
   setText(find(".state"), String(team.shopStatus ?? "Unknown"));
   drawOutage(find(".board-track"), outage, scaleSeconds);
   setClock(find(".board-downtime .board-clock"), outage?.downtimeSeconds ?? null);
-  setLongText(find(".board-notes span"), team.note);
+  setLongText(find(".board-notes span"), team.reachable ? team.note : team.results);
 }
 
 /**

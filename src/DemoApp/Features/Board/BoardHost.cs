@@ -26,7 +26,7 @@ internal static class BoardHost
         List<string> errors = [];
         var teams = TeamList.Read(teamsFile, errors);
         ThrowIfAny(errors);
-        await using var app = Build(start, teams, TimeProvider.System);
+        await using var app = Build(start, teams, TimeProvider.System, teamsFile);
         try
         {
             await app.StartAsync();
@@ -51,7 +51,7 @@ internal static class BoardHost
     }
 
     /// <exception cref="OptionsValidationException">A setting is not the board's, or the address cannot be used.</exception>
-    public static WebApplication Build(StartOptions start, IReadOnlyList<TeamEntry> teams, TimeProvider time)
+    public static WebApplication Build(StartOptions start, IReadOnlyList<TeamEntry> teams, TimeProvider time, string? teamsFile)
     {
         LoopbackProxyBypass.Install();
         var builder = WebApplication.CreateBuilder(new WebApplicationOptions
@@ -71,6 +71,7 @@ internal static class BoardHost
         builder.Services.AddSingleton<LocalHostNames>();
         builder.Services.AddSingleton(new PresenterKeys(new()));
         builder.Services.AddSingleton(_ => new HostingCluster(flags[KubeconfigSetting], flags[ContextSetting], time));
+        builder.Services.AddSingleton(services => new ForgetStore(teamsFile, services.GetRequiredService<ILogger<ForgetStore>>()));
         builder.Services.AddSingleton(services => ActivatorUtilities.CreateInstance<BoardService>(services, teams, time));
         builder.Services.AddHostedService(services => services.GetRequiredService<BoardService>());
 

@@ -1,3 +1,5 @@
+using DemoApp.Platform;
+
 namespace DemoApp.Features.Board;
 
 /// <summary>One team in <c>GET /api/v1/board</c>.</summary>
@@ -37,7 +39,10 @@ internal sealed class BoardRow(string name, Uri console, TeamStatus status, Date
 
     public bool MayNeedHelp => HasWork && TimeOnStep >= StuckAfter && (HasStarted || AreOthersAhead);
 
-    public bool ShowsOutage => Current?.Outage is { IsAbandoned: false };
+    /// <summary>Whether the row has the team's outage and drills. A lab that has gone keeps them for as long as they count.</summary>
+    public bool ShowsResults => Reachable || (CountsForClass && HasResults);
+
+    public bool ShowsOutage => ShowsResults && Progress?.Outage is { IsAbandoned: false };
 
     public LabProblem? Problem => Failure?.Problem;
 
@@ -46,7 +51,7 @@ internal sealed class BoardRow(string name, Uri console, TeamStatus status, Date
     {
         get
         {
-            var unforgotten = IsUnforgotten ? "Forget everything failed, so this is still the old lab." : null;
+            var unforgotten = IsOldLab && !IsStartingOver ? "Forget everything failed, so this is still the old lab." : null;
             return Join(unforgotten, DescribeLastSeen(), Failure?.Message) is { Length: > 0 } message ? message : null;
         }
     }
@@ -57,7 +62,10 @@ internal sealed class BoardRow(string name, Uri console, TeamStatus status, Date
     /// <summary>What the team's guide says is still missing. Before the class, every row would say the same.</summary>
     public string? Feedback => HasStarted && !IsStartingOver ? Current?.Feedback?.Text : null;
 
-    /// <summary>The row's problem and results in words, the most urgent first.</summary>
+    /// <summary>What became of the team's outage and drills, as far as the figures do not say it.</summary>
+    public string Results => Join(Progress?.Outage is { IsAbandoned: true } ? "Start over ended its outage." : null, DrillSummary);
+
+    /// <summary>The row's problem, and then its results. If the lab is unreachable, the row has those in a cell of their own.</summary>
     public string Note
     {
         get
@@ -66,8 +74,7 @@ internal sealed class BoardRow(string name, Uri console, TeamStatus status, Date
             {
                 return IsStartingOver ? "Starting over." : Message!;
             }
-            var ending = Progress?.Outage is { IsAbandoned: true } ? "Start over ended its outage." : null;
-            return Join(Message, ending, DrillSummary);
+            return Join(Message, Results);
         }
     }
 
@@ -76,14 +83,14 @@ internal sealed class BoardRow(string name, Uri console, TeamStatus status, Date
 
     public StartOver? StartOver { get; init; }
 
-    /// <inheritdoc cref="TeamResetter.FailedForgetAt"/>
-    internal DateTimeOffset? FailedForgetAt { get; init; }
+    /// <summary>When a new lab was requested, unless that has succeeded. A later reset does not make up for it.</summary>
+    internal DateTimeOffset? ForgetRequestedAt { get; init; }
 
     /// <summary>Where the team was at the last poll that succeeded. Null if none has.</summary>
     internal string? LastStepTitle => Progress is not null && !HasStarted ? "Not started" : Progress?.StepTitle;
 
     /// <summary>Whether the last progress is this team's, in this class.</summary>
-    internal bool CountsForClass => HasOwnProgress && !IsUnforgotten;
+    internal bool CountsForClass => HasOwnProgress && !IsOldLab;
 
     /// <summary>What the test clients got in the team's repaired outage. Null until its report has that.</summary>
     internal LabWaits? Waits { get; init; }
@@ -91,26 +98,16 @@ internal sealed class BoardRow(string name, Uri console, TeamStatus status, Date
     /// <summary><see cref="BoardView"/> sets this, because it has all rows.</summary>
     internal bool AreOthersAhead { get; set; }
 
-    /// <summary>Whether the team started three minutes ago or earlier. A lab of version 0.13.0 has no times of earlier steps.</summary>
-    internal bool IsUnderWay => Current is { } progress && HasStarted
-        && (TimeOnStep >= StuckAfter || progress.Steps.Skip(1).Sum(step => step.Seconds) >= StuckAfter.TotalSeconds);
+    /// <summary>Whether the team started three minutes ago or earlier.</summary>
+    internal bool IsUnderWay => CountsForClass && Current?.Steps.Skip(1).Sum(step => step.Seconds) >= StuckAfter.TotalSeconds;
 
     /// <summary>Whether the last progress is this team's. A wrong address in teams.json shows another team's twice.</summary>
     private bool HasOwnProgress => Progress?.BelongsTo(name) == true;
 
-    /// <summary>Whether the lab is older than the failed attempt to replace it. An attempt whose reply was lost may have worked.</summary>
-    private bool IsUnforgotten => HasOwnProgress && !IsStartingOver && (now - FailedForgetAt)?.TotalSeconds < LabAgeSeconds;
+    /// <summary>Whether the lab is older than the request to replace it. A request whose reply was lost may have worked.</summary>
+    private bool IsOldLab => HasOwnProgress && now - ForgetRequestedAt < Progress!.Age + PollAge;
 
-    /// <summary>The times on a lab's steps add up to its age. The step after the last drill is not listed.</summary>
-    private double LabAgeSeconds
-    {
-        get
-        {
-            var progress = Progress!;
-            var age = PollAge.TotalSeconds + progress.Steps.Sum(step => step.Seconds ?? 0);
-            return progress.Steps.Any(step => step.Id == progress.Step) ? age : age + (progress.At - progress.Since).TotalSeconds;
-        }
-    }
+    private bool HasResults => Progress is { Outage: not null } or { Drills.Count: > 0 };
 
     private bool IsStartingOver => StartOver is { Status: StartOverStatus.Running };
 
@@ -142,7 +139,7 @@ internal sealed class BoardRow(string name, Uri console, TeamStatus status, Date
             return null;
         }
         var place = HasStarted ? $"at {last.StepTitle}" : "not started";
-        return $"Last seen {FormatClock(PollAge.TotalSeconds)} ago, {place}.";
+        return $"Last seen {ClockText.Format(PollAge.TotalSeconds)} ago, {place}.";
     }
 
     private static string Join(params IEnumerable<string?> sentences) =>
@@ -160,10 +157,7 @@ internal sealed class BoardRow(string name, Uri console, TeamStatus status, Date
             "failed" => ("failed", "after"),
             var other => (other, "in"),
         };
-        var time = drill.Seconds is { } seconds ? $" {preposition} {FormatClock(seconds)}" : "";
         var hints = drill.Hints switch { 0 => "", 1 => ", 1 hint", var count => $", {count} hints" };
-        return outcome + time + hints;
+        return $"{outcome} {preposition} {ClockText.Format(drill.Seconds)}{hints}";
     }
-
-    private static string FormatClock(double seconds) => $"{(long)seconds / 60}:{(long)seconds % 60:00}";
 }

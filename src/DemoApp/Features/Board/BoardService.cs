@@ -4,12 +4,13 @@ using DemoApp.Platform.Background;
 
 namespace DemoApp.Features.Board;
 
-/// <summary>Runs the loops of all teams. It keeps what they observe in memory, and stores nothing.</summary>
+/// <summary>Runs the loops of all teams. It keeps what they observe only in memory.</summary>
 internal sealed class BoardService : LoopService
 {
     private readonly OrderedDictionary<string, Connection> teams = [];
 
-    public BoardService(IReadOnlyList<TeamEntry> entries, HostingCluster cluster, TimeProvider time, ILogger<BoardService> logger)
+    public BoardService(
+        IReadOnlyList<TeamEntry> entries, HostingCluster cluster, ForgetStore forgets, TimeProvider time, ILogger<BoardService> logger)
         : base(time, logger)
     {
         foreach (var entry in entries)
@@ -18,7 +19,7 @@ internal sealed class BoardService : LoopService
             var forward = entry.Address is null ? new LoopbackForward(ct => cluster.OpenAsync(space, ct), logger) : null;
             var lab = new LabClient(entry.Name, forward?.Address ?? entry.GetRoot()!, entry.Passcode, time);
             var monitor = new TeamMonitor(lab, forward, time);
-            teams[entry.Name] = new(lab, forward, monitor, new(lab, monitor, time), new(lab, time));
+            teams[entry.Name] = new(lab, forward, monitor, new(lab, monitor, time), new(entry.Name, lab, forgets, time));
         }
     }
 
@@ -49,7 +50,7 @@ internal sealed class BoardService : LoopService
         new(name, new(team.Lab.Root, "admin"), team.Monitor.Status, now)
         {
             StartOver = team.Resetter.Last,
-            FailedForgetAt = team.Resetter.FailedForgetAt,
+            ForgetRequestedAt = team.Resetter.ForgetRequestedAt,
             Waits = team.Reports.Waits,
         };
 

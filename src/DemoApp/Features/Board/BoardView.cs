@@ -1,3 +1,5 @@
+using DemoApp.Platform;
+
 namespace DemoApp.Features.Board;
 
 /// <summary>The response of <c>GET /api/v1/board</c>.</summary>
@@ -37,7 +39,7 @@ internal sealed class BoardView
                 return MinScaleSeconds;
             }
 
-            var median = lengths[(lengths.Count - 1) / 2];
+            var median = Percentiles.Median(lengths);
             return Math.Min(lengths[^1], Math.Max(UsualOutageSeconds, MaxScaleInMedians * median));
         }
     }
@@ -48,7 +50,7 @@ internal sealed class BoardView
         {
             return Teams.Any(team => team.IsGone) ? null : "Connecting.";
         }
-        if (Teams.Any(team => team.Reachable) && !Teams.Any(team => team.HasStarted))
+        if (Teams.Any(team => team.Reachable) && !Teams.Any(team => team.HasStarted && team.CountsForClass))
         {
             return "No team has started.";
         }

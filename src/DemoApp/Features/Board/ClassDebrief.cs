@@ -69,11 +69,7 @@ internal sealed record ClassWaits(int Reports, IReadOnlyList<ClassWait> Clients)
         return new(reports.Count, [defaults, shop]);
     }
 
-    private static double Median(IEnumerable<double> values)
-    {
-        var sorted = values.Order().ToList();
-        return (sorted[(sorted.Count - 1) / 2] + sorted[sorted.Count / 2]) / 2;
-    }
+    private static double Median(IEnumerable<double> values) => Percentiles.Median<double>([.. values.Order()]);
 }
 
 /// <param name="Milliseconds">The median of the teams' medians.</param>

@@ -9,14 +9,15 @@ namespace DemoApp.Features.Board;
 /// </summary>
 /// <param name="At">The lab's clock, which may differ from the board's.</param>
 /// <param name="IsWaiting">Whether the team has nothing to do on this step.</param>
+/// <param name="CreatedAt">When the lab was made. A lab of version 0.15.0 does not say.</param>
 internal sealed record LabProgress(
     string Team, DateTimeOffset At, string Step, string StepTitle, DateTimeOffset Since, bool IsWaiting, IReadOnlyList<LabStep> Steps,
-    IReadOnlyList<LabDrill> Drills, int? ShopStatus = null, LabOutage? Outage = null, LabFeedback? Feedback = null) : IJsonOnDeserialized
+    IReadOnlyList<LabDrill> Drills, IReadOnlyList<LabPrediction> Predictions, int? ShopStatus = null, LabOutage? Outage = null,
+    LabFeedback? Feedback = null, DateTimeOffset? CreatedAt = null) : IJsonOnDeserialized
 {
     private const int MaxSteps = 20, MaxDrills = 100, MaxBands = 2000, MaxPredictions = 20;
 
-    /// <summary>A lab of version 0.13.0 has none.</summary>
-    public IReadOnlyList<LabPrediction> Predictions { get; init; } = [];
+    internal TimeSpan Age => At - CreatedAt ?? SumStepTimes();
 
     public bool BelongsTo(string team) => Team.Equals(team, StringComparison.OrdinalIgnoreCase);
 
@@ -33,6 +34,13 @@ internal sealed record LabProgress(
 
     /// <summary>The serializer does not check the elements of a list for null.</summary>
     private static bool IsUsable(IReadOnlyList<object?> list, int maxCount) => list.Count <= maxCount && !list.Contains(null);
+
+    /// <summary>The times on a lab's steps add up to its age. The step after the last drill is not listed.</summary>
+    private TimeSpan SumStepTimes()
+    {
+        var listed = TimeSpan.FromSeconds(Steps.Sum(step => step.Seconds ?? 0));
+        return Steps.Any(step => step.Id == Step) ? listed : listed + (At - Since);
+    }
 }
 
 /// <param name="Seconds">All the time that the team has spent on the step.</param>
@@ -49,7 +57,7 @@ internal sealed record LabOutage(
 /// <summary>A state of the shop, in seconds from the break.</summary>
 internal sealed record LabBand(string State, double From, double To);
 
-internal sealed record LabDrill(string Outcome, int Hints, int? Incident = null, double? Seconds = null);
+internal sealed record LabDrill(string Outcome, int Hints, int Incident, double Seconds);
 
 /// <param name="Counts">How many of the team's browsers chose each answer, by its id. Null while the question is open.</param>
 /// <param name="Observed">The id of the answer that happened. Null unless the outage has decided it.</param>

@@ -1,9 +1,10 @@
 using System.Threading.Channels;
+using Polly;
 
 namespace DemoApp.Features.Board;
 
 /// <summary>Starts one lab over when it is asked to, and keeps the outcome for the board to show.</summary>
-internal sealed class TeamResetter(LabClient lab, TimeProvider time)
+internal sealed class TeamResetter(string team, LabClient lab, ForgetStore forgets, TimeProvider time)
 {
     private static readonly StartOver Running = new(StartOverStatus.Running, "Starting over.");
 
@@ -15,23 +16,13 @@ internal sealed class TeamResetter(LabClient lab, TimeProvider time)
     private readonly Channel<bool> requests = Channel.CreateUnbounded<bool>();
     private readonly Lock gate = new();
     private volatile StartOver? last;
-    private DateTimeOffset? failedForgetAt;
     private int pending;
 
     /// <summary>Null until somebody has asked.</summary>
     public StartOver? Last => last;
 
-    /// <summary>When the last attempt at a new lab began, if it has failed. A later reset does not make up for it.</summary>
-    public DateTimeOffset? FailedForgetAt
-    {
-        get
-        {
-            lock (gate)
-            {
-                return failedForgetAt;
-            }
-        }
-    }
+    /// <inheritdoc cref="ForgetStore.Find"/>
+    public DateTimeOffset? ForgetRequestedAt => forgets.Find(team);
 
     /// <summary>A request that arrives during a reset runs after it.</summary>
     /// <param name="forget">Whether the lab is replaced with a new one, and not only reset.</param>
@@ -49,7 +40,6 @@ internal sealed class TeamResetter(LabClient lab, TimeProvider time)
     {
         await foreach (var forget in requests.Reader.ReadAllAsync(ct))
         {
-            var began = time.GetUtcNow();
             var outcome = new StartOver(StartOverStatus.Failed, "The board has failed. Its log says why.");
             try
             {
@@ -61,10 +51,6 @@ internal sealed class TeamResetter(LabClient lab, TimeProvider time)
                 {
                     pending--;
                     last = pending > 0 ? Running : outcome;
-                    if (forget)
-                    {
-                        failedForgetAt = outcome.Status == StartOverStatus.Failed ? began : null;
-                    }
                 }
             }
         }
@@ -73,12 +59,14 @@ internal sealed class TeamResetter(LabClient lab, TimeProvider time)
     private async Task<StartOver> ReplaceAsync(CancellationToken ct)
     {
         var known = "No new lab is confirmed.";
+        forgets.Add(team, time.GetUtcNow());
         try
         {
             // If a call was accepted and only its response is lost, the next one deletes a lab that nobody has used yet.
             await RetryAsync(lab.RequestNewLabAsync, error => error.Problem is LabProblem.Silent or LabProblem.Down, ct);
             known = "The lab is not back yet, and will be new when it starts.";
             await RetryAsync(lab.CheckReadyAsync, _ => true, ct);
+            forgets.Remove(team);
             return new(StartOverStatus.Succeeded, "It is a new lab.");
         }
         catch (LabException e)
@@ -90,18 +78,17 @@ internal sealed class TeamResetter(LabClient lab, TimeProvider time)
     private async Task RetryAsync(Func<CancellationToken, Task> call, Func<LabException, bool> isTransient, CancellationToken ct)
     {
         var started = time.GetTimestamp();
-        while (true)
-        {
-            try
+        // A timeout around the retry would replace the lab's last error, which the row has to show.
+        var retry = new ResiliencePipelineBuilder { TimeProvider = time }
+            .AddRetry(new()
             {
-                await call(ct);
-                return;
-            }
-            catch (LabException e) when (isTransient(e) && time.GetElapsedTime(started) < NewLabTimeout)
-            {
-                await Task.Delay(RetryInterval, time, ct);
-            }
-        }
+                MaxRetryAttempts = int.MaxValue,
+                Delay = RetryInterval,
+                ShouldHandle = new PredicateBuilder()
+                    .Handle<LabException>(error => isTransient(error) && time.GetElapsedTime(started) < NewLabTimeout),
+            })
+            .Build();
+        await retry.ExecuteAsync(async token => await call(token), ct);
     }
 
     private async Task<StartOver> ResetAsync(CancellationToken ct)

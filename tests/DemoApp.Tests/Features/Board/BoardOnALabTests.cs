@@ -50,13 +50,15 @@ public sealed class BoardOnALabTests : IAsyncLifetime
             teams.Select(team => $"{team!["startOver"]!["message"]}"));
         await board.WaitForAsync("abandoned abandoned", team => team["progress"]?["outage"]?["status"]);
 
+        var oldCreation = (DateTimeOffset)teams[0]!["progress"]!["createdAt"]!;
         await board.StartOverAsync(board.Token, ["team-1"], forget: true);
 
         teams = await board.WaitForAsync("succeeded failed", team => team["startOver"]?["status"]);
         Assert.Equal("It is a new lab.", $"{teams[0]!["startOver"]!["message"]}");
         using var http = lab.Client();
         Assert.Equal("[]", await http.GetStringAsync("/api/v1/operations", Ct));
-        await board.WaitForAsync("- -", team => team["progress"]?["outage"]);
+        teams = await board.WaitForAsync("- -", team => team["progress"]?["outage"]);
+        Assert.True((DateTimeOffset)teams[0]!["progress"]!["createdAt"]! > oldCreation);
     }
 
     [Fact]

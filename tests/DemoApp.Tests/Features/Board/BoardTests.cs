@@ -60,7 +60,7 @@ public sealed class BoardTests
             ["infinite"] = Outage("""{"state": "Down", "from": 0, "to": 1e999}"""),
             ["nan"] = Outage("""{"state": "Down", "from": 0, "to": "NaN"}"""),
             ["huge"] = Outage("""{"state": "Down", "from": 0, "to": 1e300}"""),
-            ["negative"] = """ "drills": [{"outcome": "repaired", "hints": 0, "seconds": -1e999}] """,
+            ["negative"] = """ "drills": [{"outcome": "repaired", "hints": 0, "incident": 6, "seconds": -1e999}] """,
             ["steps"] = $""" "steps": [{manySteps}] """,
             ["status"] = """ "shopStatus": 2000000000 """,
             ["surrogate"] = """ "stepTitle": "\ud800" """,
@@ -144,7 +144,7 @@ public sealed class BoardTests
     [InlineData("--Urls=http://0.0.0.0:0", "Urls is http://0.0.0.0:0, but the board listens only on this machine. Use --port 8080.")]
     [InlineData("--Lab:Reset=true", "board takes only --port and one --context. See demoapp help board.")]
     public void Setting_ThatIsNotTheBoards_StopsTheStart(string setting, string error) =>
-        Assert.Equal([error], Assert.Throws<OptionsValidationException>(() => RunningBoard.Build([], setting)).Failures);
+        Assert.Equal([error], Assert.Throws<OptionsValidationException>(() => RunningBoard.Build([], null, setting)).Failures);
 
     private static TeamEntry Entry(string name, string address) => new() { Name = name, Address = address, Passcode = Passcode };
 

@@ -10,7 +10,8 @@ public sealed class BoardViewTests
 
     /// <summary>The lab's clock is an hour ahead of the board's.</summary>
     private static readonly LabProgress Fresh = new(
-        "x", Now.AddHours(1), "failOver", "Fail over", Since: Now.AddHours(1), IsWaiting: false, Steps: [], Drills: [], ShopStatus: 504);
+        "x", Now.AddHours(1), "failOver", "Fail over", Since: Now.AddHours(1), IsWaiting: false, Steps: [], Drills: [],
+        Predictions: [], ShopStatus: 504);
 
     private static readonly LabException Silent = new(LabProblem.Silent, "The lab is silent.");
 
@@ -181,7 +182,7 @@ public sealed class BoardViewTests
     [InlineData("failOver", 301, "Forget everything failed, so this is still the old lab.", 0)]
     [InlineData("done", 241, "Forget everything failed, so this is still the old lab.", 0)]
     [InlineData("failOver", 299, "", 1)]
-    public void Lab_AfterAForgetThatFailedFiveMinutesAgo_CountsOnlyIfItIsYounger(string step, int seconds, string note, int counted)
+    public void LabOfVersion15_FiveMinutesAfterAFailedForget_CountsOnlyIfItIsYounger(string step, int seconds, string note, int counted)
     {
         var progress = Fresh with
         {
@@ -192,9 +193,44 @@ public sealed class BoardViewTests
             Predictions = [new("pods", Observed: "timesOut")],
         };
 
-        var row = new BoardRow("a", new("https://lab.example/"), new(Now, progress, null), Now) { FailedForgetAt = Now.AddMinutes(-5) };
+        var row = new BoardRow("a", new("https://lab.example/"), new(Now, progress, null), Now)
+        {
+            ForgetRequestedAt = Now.AddMinutes(-5),
+        };
 
         Assert.Equal((note, counted), (row.Note, new BoardView([row]).Debrief.Tallies[0].Decided));
+    }
+
+    [Theory]
+    [InlineData(301, "Running", "Starting over.", 0)]
+    [InlineData(301, "Failed", "Forget everything failed, so this is still the old lab. Last seen", 0)]
+    [InlineData(299, "Failed", "Last seen", 1)]
+    public void Lab_ThatIsOffFiveMinutesAfterAForget_CountsOnlyIfItWasMadeSince(int age, string status, string note, int counted)
+    {
+        var progress = Fresh with { Team = "a", CreatedAt = Fresh.At.AddSeconds(10 - age), Outage = new("repaired", [], []) };
+
+        var row = new BoardRow("a", new("https://lab.example/"), new(Now.AddSeconds(-10), progress, Silent), Now)
+        {
+            ForgetRequestedAt = Now.AddMinutes(-5),
+            StartOver = new(Enum.Parse<StartOverStatus>(status), ""),
+        };
+
+        Assert.StartsWith(note, row.Note, StringComparison.Ordinal);
+        Assert.StartsWith($"{counted} of 1 team", new BoardView([row]).Headline, StringComparison.Ordinal);
+        Assert.Equal(counted == 1, row.ShowsResults);
+    }
+
+    [Fact]
+    public void Row_OfALabThatIsOff_KeepsTheResultsThatTheHeadlineCounts()
+    {
+        var done = Fresh with { Outage = new("repaired", [new("Down", 0, 90)], []), Drills = [new("repaired", 0, 6, 125)] };
+
+        var board = new BoardView([Row("a", done, failure: Silent), Row("b", Fresh, failure: Silent)]);
+
+        Assert.Equal(
+            [(true, true, "repaired in 2:05"), (false, false, "")],
+            board.Teams.Select(row => (row.ShowsResults, row.ShowsOutage, row.Results)));
+        Assert.Equal(90, board.ScaleSeconds);
     }
 
     private static BoardRow Row(

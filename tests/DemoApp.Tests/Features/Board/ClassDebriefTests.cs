@@ -18,8 +18,8 @@ public sealed class ClassDebriefTests
         var debrief = new BoardView(
         [
             Row("a", Pods("timesOut", ("works", 2), ("timesOut", 1))), Row("b", Pods("timesOut", ("works", 3), ("ofALaterVersion", 9))),
-            Row("c", Pods("refused", ("refused", 4))), Row("void", Pods(null, ("works", 1))), Row("open", new("pods")), Row("older", null),
-            Row("twice", Pods("timesOut", ("works", 2), ("timesOut", 1)), lab: "a"),
+            Row("c", Pods("refused", ("refused", 4))), Row("void", Pods(null, ("works", 1))), Row("open", new("pods")),
+            Row("unasked", null), Row("twice", Pods("timesOut", ("works", 2), ("timesOut", 1)), lab: "a"),
         ]).Debrief;
 
         Assert.Equal(
@@ -34,7 +34,7 @@ public sealed class ClassDebriefTests
     [InlineData(new double[] { }, "")]
     [InlineData(new double[] { 5100 }, "5.1 s, 0.5 ms")]
     [InlineData(new double[] { 9000, 3000, 4000 }, "4 s, 0.4 ms")]
-    [InlineData(new double[] { 9000, 3000, 6000, 4000 }, "5 s, 0.5 ms")]
+    [InlineData(new double[] { 9000, 3000, 6000, 4000 }, "4 s, 0.4 ms")]
     public void Waits_AreTheMediansOfTheReports(double[] defaults, string expected)
     {
         var waits = ClassWaits.From([.. defaults.Select(time => new LabWaits(new(50, time), new(50, time / 10_000)))]);
@@ -44,19 +44,19 @@ public sealed class ClassDebriefTests
 
     [Fact]
     [CiTier]
-    public async Task Debrief_WithAnOlderLab_HasTheOthersPredictions_AndReadsEachFinalReportOnce()
+    public async Task Debrief_WithALabThatAsksNothing_HasTheOthersPredictions_AndReadsEachFinalReportOnce()
     {
         const string Outage = """ "outage": {"status": "repaired", "withoutKubectl": [], "bands": [], "report": "r1"} """;
         const string Asked = """ "predictions": [{"id": "pods", "counts": {"works": 3}, "observed": "timesOut"}] """;
         await using var server = await StubServer.StartAsync(http => http.Response.WriteAsync(http.Request.Path.Value!.Split('/') switch
         {
-            [_, "older", .., "progress"] => Progress("older", Outage),
+            [_, "unasked", .., "progress"] => Progress("unasked", Outage),
             [_, "negative", .., "progress"] => Progress("negative", """ "predictions": [{"id": "pods", "counts": {"works": -1}}] """),
             [_, var team, .., "progress"] => Progress(team, $"{Outage}, {Asked}"),
-            [_, "older", ..] => Report(requests: 40, milliseconds: 5000),
+            [_, "unasked", ..] => Report(requests: 40, milliseconds: 5000),
             _ => Report(requests: 9, milliseconds: 100),
         }));
-        string[] names = ["older", "brief", "negative"];
+        string[] names = ["unasked", "brief", "negative"];
         await using var board = await RunningBoard.StartAsync(
             [.. names.Select(name => new TeamEntry { Name = name, Address = $"{server.Address}/{name}" })]);
         await board.WaitForAsync("- - otherVersion", team => team["problem"]);
@@ -66,7 +66,7 @@ public sealed class ClassDebriefTests
             seen => (int)seen["waits"]!["reports"]! > 0 && server.Requests.Any(sent => sent.Path == "/brief/api/v1/reports/r1"));
         Assert.Equal("3 predictions. The tick marks what happened.", $"{debrief["tallies"]![0]!["summary"]}");
         Assert.Equal(["5 s", "0.2 ms"], debrief["waits"]!["clients"]!.AsArray().Select(client => $"{client!["wait"]}"));
-        Assert.Single(server.Requests, sent => sent.Path == "/older/api/v1/reports/r1");
+        Assert.Single(server.Requests, sent => sent.Path == "/unasked/api/v1/reports/r1");
 
         static string Progress(string team, string fields) => $$"""{{StubServer.Progress[..^1]}}, "team": "{{team}}", {{fields}}}""";
 
@@ -81,10 +81,8 @@ public sealed class ClassDebriefTests
 
     private static BoardRow Row(string name, LabPrediction? prediction, string? lab = null)
     {
-        var progress = new LabProgress(lab ?? name, Now, "repair", "Repair", Now, IsWaiting: false, Steps: [], Drills: [])
-        {
-            Predictions = prediction is null ? [] : [prediction],
-        };
+        var progress = new LabProgress(
+            lab ?? name, Now, "repair", "Repair", Now, IsWaiting: false, Steps: [], Drills: [], prediction is null ? [] : [prediction]);
         return new(name, new("https://lab.example/admin"), new(Now, progress, Failure: null), Now);
     }
 }

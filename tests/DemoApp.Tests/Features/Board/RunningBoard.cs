@@ -19,13 +19,14 @@ internal sealed class RunningBoard(WebApplication app) : IAsyncDisposable
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    public static WebApplication Build(TeamEntry[] teams, params string[] settings) => BoardHost.Build(
+    public static WebApplication Build(TeamEntry[] teams, string? teamsFile, params string[] settings) => BoardHost.Build(
         new(AppFolders.Find(AppContext.BaseDirectory), ["--Urls=http://127.0.0.1:0", .. settings], Room: false),
-        teams, TimeProvider.System);
+        teams, TimeProvider.System, teamsFile);
 
-    public static async Task<RunningBoard> StartAsync(TeamEntry[] teams, params string[] settings)
+    public static Task<RunningBoard> StartAsync(TeamEntry[] teams, params string[] settings) => StartAsync(Build(teams, null, settings));
+
+    public static async Task<RunningBoard> StartAsync(WebApplication app)
     {
-        var app = Build(teams, settings);
         await app.StartAsync(Ct);
         return new(app);
     }

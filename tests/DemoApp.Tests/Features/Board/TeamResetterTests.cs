@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using DemoApp.Cli.Teams;
 using DemoApp.Features.Operations.Model;
 using Microsoft.AspNetCore.Http;
 using Xunit;
@@ -101,6 +102,37 @@ public sealed class TeamResetterTests
         var outcome = await StartOverAsync(server, forget: true, "failed");
 
         Assert.Equal(("No new lab is confirmed. This is the lab of team-2. Check teams.json.", 1), ($"{outcome["message"]}", deletes));
+    }
+
+    [Fact]
+    [CiTier]
+    public async Task Forget_ThatALabHasMissed_LeavesItOutAfterTheBoardRestarts_UntilTheLabIsNew()
+    {
+        const string OldLab =
+            """ "createdAt": "2027-01-04T09:00:00Z", "outage": {"status": "repaired", "withoutKubectl": [], "bands": []} """;
+        const string NewLab = """ "createdAt": "2027-01-05T12:00:10Z" """;
+        var (fields, folder) = (OldLab, Directory.CreateTempSubdirectory("demoapp-board-"));
+        await using var server = await StubServer.StartAsync(http => http.Request.Path.Value switch
+        {
+            "/api/v1/lab" => Results.StatusCode(502).ExecuteAsync(http),
+            "/api/v1/me" => http.Response.WriteAsync("""{"presenter": true}"""),
+            _ => http.Response.WriteAsync($"{StubServer.Progress[..^1]}, {fields}}}"),
+        });
+        TeamEntry[] teams = [new() { Name = "team-1", Address = server.Address, Passcode = "passcode" }];
+        var teamsFile = Path.Combine(folder.FullName, "teams.json");
+        await using (var first = await RunningBoard.StartAsync(RunningBoard.Build(teams, teamsFile)))
+        {
+            await first.StartOverAsync(first.Token, ["team-1"], forget: true);
+            await Until.TrueAsync("the call", () => server.Requests.Any(sent => sent.Path == "/api/v1/lab"));
+        }
+
+        await using var board = await RunningBoard.StartAsync(RunningBoard.Build(teams, teamsFile));
+
+        await board.WaitForAsync("Forget everything failed, so this is still the old lab.", team => team["message"]);
+        Assert.Equal(["teams.forget.json"], folder.GetFiles().Select(file => file.Name));
+        fields = NewLab;
+        await board.WaitForAsync("-", team => team["message"]);
+        folder.Delete(recursive: true);
     }
 
     private static Task<StubServer> StartRefusingLabAsync(IResult refusal) => StubServer.StartAsync(
