@@ -1,6 +1,7 @@
 #:package StackExchange.Redis@4.0.10
-#:package RESPite@4.0.39
 #:package Polly.Core@8.9.1
+// The client needs RESPite. Naming its version avoids a warning.
+#:package RESPite@4.0.39
 #:property PublishAot=false
 using System.Diagnostics;
 using Polly;
@@ -12,8 +13,10 @@ if (args.Length is < 1 or > 4)
     return 2;
 }
 
-// Four connections take the addresses in turn. A Service chooses
-// for each socket, and "configChannel=" leaves each only one.
+// Four connections take the addresses in turn: one for the first
+// attempt, and one for each of the three hedged attempts.
+// "configChannel=" turns off a second socket, for pub/sub, which a
+// Service might send to another database than the first.
 var options = "abortConnect=false,configChannel=," +
     "connectTimeout=2000,connectRetry=1";
 var connections = Enumerable.Range(0, 4)

@@ -12,6 +12,8 @@ internal static class OneRedis
         options.SyncTimeout = options.AsyncTimeout = 400; // new
         options.HeartbeatInterval = TimeSpan.FromMilliseconds(100);
         options.ReconnectRetryPolicy = new LinearRetry(500);
+        options.ConnectRetry = 1;
+        options.ConnectTimeout = 1000;
         options.AbortOnConnectFail = false;
         var redis = await ConnectionMultiplexer.ConnectAsync(options);
         var db = redis.GetDatabase();

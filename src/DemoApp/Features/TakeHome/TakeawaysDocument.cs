@@ -41,8 +41,8 @@ internal static class TakeawaysDocument
             new Heading($"2. {headlines[1]}"),
             .. Describe("With the library's defaults", own.Find(ExperimentSlide.Defaults)),
             .. Describe("With a timeout", own.Find(ExperimentSlide.Timeout)),
-            new Paragraph("A silent database sends no error, so the caller has to stop waiting. The client's own timeouts do that, and "
-                + "so does Polly, for any call that takes its cancellation token:"),
+            new Paragraph("A silent database sends no error, so the caller has to stop waiting. With one Redis, the options above "
+                + "do that. The talk used Polly, because the next step builds on it. Key stands for any key of yours:"),
             new Code(ExperimentSlide.Timeout.Code),
 
             new Heading($"3. {headlines[2]}"),
@@ -52,7 +52,8 @@ internal static class TakeawaysDocument
             new Paragraph("You can fail over only to a replica that already has your data, so set it up while all is well."),
             new Paragraph("Your client must also reach it. A Kubernetes Service chooses a database for each connection, and not for each "
                 + "request, so a connection to the silent one stays stuck. Open several connections, and let hedging send a slow request "
-                + "again over the next one. Use it only for a command that may run twice:"),
+                + "again over the next one. Use it only for a command that may run twice. Here, connections is an array of four "
+                + "Task<IDatabase>, each from its own ConnectionMultiplexer:"),
             new Code(ExperimentSlide.Hedging.Code),
 
             .. DescribeProgram(),
@@ -70,7 +71,8 @@ internal static class TakeawaysDocument
         new Code([.. ShownCode.ReadFile("try.sh").Where(line => !line.Text.StartsWith("#!", StringComparison.Ordinal))]),
         new Paragraph("With the paused server's address alone, no request gets a reply. With both addresses, each gets one after about "
             + "200 ms. These two servers share no data. In your service, give it the addresses of replicas of one database, or the one "
-            + "address of the Service in front of them."),
+            + "address of the Service in front of them. A Service that picks at random between two sends all four connections to the "
+            + "silent one in one start of 16."),
     ];
 
     private static Block[] DescribeLink(string? link) => link is null ? [] : [new Heading("The talk's materials"), new Link(link)];
