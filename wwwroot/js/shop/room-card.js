@@ -116,7 +116,8 @@ function keepProductsInPlace(change) {
   change();
   setGap(0);
   scrollBy(0, top() - before);
-  setGap(Math.max(0, Math.floor(before - top())));
+  const missing = before - top();
+  if (missing >= 1) setGap(missing);
 }
 
 /** @param {number} pixels */
