@@ -99,7 +99,7 @@ const failedOver = {
 for (const [situation, progress, browser, expected] of [
   ["AfterItsTick_HasTheClients", {}, {}, ["failOver", "kubectl job", "It was some.", true]],
   ["BeforeThePodsWereBack_AsksFirst_AndSaysWhatBecameOfTheFirstAnswer", { predictions: [...podsAre("void"), asked("connections", "open")] },
-    works, ["failOver", "", "Not observed this time.", true]],
+    works, ["failOver", "", "Not observed this time.", false]],
   ["ForAVisitorWhoReadsOn_SaysWhyAtRepair", {}, { selected: "repair" }, ["repair", "kubectl repair", "It reconnects.", false]],
   ["WithAnUnusualResult_DoesNotContradictIt", { predictions: [asked("connections", "decided", "all")] }, { selected: "repair" },
     ["repair", "kubectl repair", "It was all.", false]],

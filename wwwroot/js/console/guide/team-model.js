@@ -69,7 +69,8 @@ function teamControlsOf(feed, progress, { shown, followUp }, browser) {
     commands: question?.isAsking ? "" : (followUp ?? shown)?.commands ?? "",
     // It would give an answer away before the step is done.
     after: isBehind ? shown.after : "",
-    leadsToRepair: followUp !== null,
+    // The link's words hint at the answer.
+    leadsToRepair: followUp !== null && !question?.isAsking,
     movesTeam: browser.isPresenter,
     showsSetup: shown?.id === "connect",
     drillLink: shown && DRILL_STEPS.includes(shown.id) ? drillLinkOf(progress) : "",
