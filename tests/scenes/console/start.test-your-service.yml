@@ -4,16 +4,26 @@
     - group "The guide's text":
       - heading "Test your service" [level=2]
       - paragraph: DemoApp starts your service on a temporary Redis, takes that Redis away, and says whether the service recovers.
-      - paragraph: "The service may be in any language. Name a page that uses Redis, and the command that starts the service:"
+      - paragraph:
+        - text: The service may be in any language. It must take its Redis from
+        - code: REDIS_URL
+        - text: ", or in .NET from"
+        - code: ConnectionStrings:redis
+        - text: .
+      - paragraph: "In your service's folder, name a page that uses Redis, and the command that starts the service:"
       - code: demoapp test --url http://localhost:5000/cart -- npm start
       - button "Copy the command": Copy
       - status
       - paragraph:
-        - text: In the checkout,
+        - text: To get
         - code: demoapp
-        - text: stands for
-        - code: dotnet run --project src/DemoApp --
-        - text: .
+        - text: "there, run these lines in DemoApp's checkout:"
+      - code: dotnet pack src/DemoApp
+      - button "Copy the command": Copy
+      - status
+      - code: dotnet tool install --global DemoApp --source src/DemoApp/bin/Release
+      - button "Copy the command": Copy
+      - status
       - paragraph:
         - text: The page
         - code: docs/your-app.md

@@ -19,12 +19,18 @@ export function createUses({ onSelect }) {
     paragraph("In 45 minutes, each team breaks a cluster with kubectl, fails over, and repairs it. Then it solves two drills, "
       + "in which the cause is hidden."),
     paragraph("Each team has its own lab, whose guide checks its work. To see what a team sees, restart DemoApp with a team's name:"),
-    command("demoapp --team Ada"));
+    command("demoapp --team Ada"),
+    el("p.small.soft", {}, "In the checkout, ", el("code", {}, "demoapp"), " stands for ",
+      el("code.whole-words", {}, ...wordBoxes("dotnet run --project src/DemoApp --")), "."));
   teach.append(toDrill);
   const test = createPanel("Test your service", "your-app.md",
     paragraph("DemoApp starts your service on a temporary Redis, takes that Redis away, and says whether the service recovers."),
-    paragraph("The service may be in any language. Name a page that uses Redis, and the command that starts the service:"),
-    command("demoapp test --url http://localhost:5000/cart -- npm start"));
+    el("p", {}, "The service may be in any language. It must take its Redis from ", el("code", {}, "REDIS_URL"), ", or in .NET from ",
+      el("code", {}, "ConnectionStrings:redis"), "."),
+    paragraph("In your service's folder, name a page that uses Redis, and the command that starts the service:"),
+    command("demoapp test --url http://localhost:5000/cart -- npm start"),
+    el("p.small.soft", {}, "To get ", el("code", {}, "demoapp"), " there, run these lines in DemoApp's checkout:"),
+    command("dotnet pack src/DemoApp", "dotnet tool install --global DemoApp --source src/DemoApp/bin/Release"));
 
   return {
     /** The foot puts a use's own buttons beside the first two. */
@@ -44,9 +50,7 @@ export function createUses({ onSelect }) {
 
 /** @param {string} title @param {string} page @param {HTMLElement[]} content */
 function createPanel(title, page, ...content) {
-  const checkout = el("p.small.soft", {}, "In the checkout, ", el("code", {}, "demoapp"), " stands for ",
-    el("code.whole-words", {}, ...wordBoxes("dotnet run --project src/DemoApp --")), ".");
-  return el("div.guide-panel", { hidden: true }, el("h2", {}, title), ...content, checkout, nameManualPage(page));
+  return el("div.guide-panel", { hidden: true }, el("h2", {}, title), ...content, nameManualPage(page));
 }
 
 /** @param {string} text */
@@ -54,9 +58,9 @@ function paragraph(text) {
   return el("p", {}, ...sentence(text));
 }
 
-/** @param {string} line */
-function command(line) {
-  const lines = el("div.copy-lines");
-  showCopyLines(lines, [line], "the command");
-  return lines;
+/** @param {string[]} lines */
+function command(...lines) {
+  const box = el("div.copy-lines");
+  showCopyLines(box, lines, "the command");
+  return box;
 }
