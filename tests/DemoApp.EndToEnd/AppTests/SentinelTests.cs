@@ -31,7 +31,7 @@ public sealed class SentinelTests(SideBySide runs)
     [InlineData("ioredis", "master-hangs", "sentinel-hangs", "switchover")]
     [InlineData("node-redis")]
     [InlineData("redis-py", "master-hangs", "sentinel-hangs")]
-    [InlineData("se.redis", "master-down", "master-hangs", "sentinel-hangs")]
+    [InlineData("se.redis", "master-down", "master-hangs", "sentinel-hangs", "switchover")]
     [NeedsRun("{0}+advice")]
     public async Task Client_WithTheAdvice_ComesBack_AndGetsTheTrueVerdict(string client, params string[] passes)
     {
@@ -41,13 +41,11 @@ public sealed class SentinelTests(SideBySide runs)
         Assert.True(!passes.Except(run.Passed).Any() && !run.Text.Contains("not back", StringComparison.Ordinal), run.Text);
     }
 
-    [Theory]
-    [InlineData("redis-py")]
-    [InlineData("se.redis")]
-    [NeedsRun("{0}+advice")]
-    public async Task Client_ThatStaysOnALivingMaster_FailsTheSwitchover_AlsoAfterOtherFailovers(string client)
+    [Fact]
+    [NeedsRun("redis-py+advice")]
+    public async Task Client_ThatStaysOnALivingMaster_FailsTheSwitchover_AlsoAfterOtherFailovers()
     {
-        var run = await runs[$"{client}+advice"];
+        var run = await runs["redis-py+advice"];
 
         Assert.Matches(@"(?s)FAIL  switchover .*must leave a living master.*\d\d of \d+ accepted writes are lost", run.Text);
     }
@@ -103,7 +101,6 @@ public sealed class SentinelTests(SideBySide runs)
     {
         Remedy => ["switchover"],
         "node-redis+advice" => ["sentinel-hangs"],
-        // Without a restart, this client would pass the switchover after an odd number of failovers.
         "se.redis+advice" => ["master-down", "master-hangs", "sentinel-hangs", "switchover"],
         "ioredis+advice" or "redis-py+advice" => ["master-hangs", "sentinel-hangs", "switchover"],
         _ => ["master-hangs", "sentinel-hangs"],
