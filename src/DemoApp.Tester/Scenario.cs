@@ -1,3 +1,4 @@
+using DemoApp.Tester.Clients;
 using DemoApp.Tester.Proxy;
 
 namespace DemoApp.Tester;
@@ -45,7 +46,6 @@ internal sealed record Scenario(string Name, string Description, Func<AppTestOpt
             IsPermanent = true,
             NeedsSecondCluster = true,
         },
-        // By default it outlasts the 5 s for which StackExchange.Redis retries its first connection.
         new("cold-start", "the application starts while Redis is down", options => [(ProxyMode.Refusing, options.Outage ?? (7 * Second))])
         {
             StartsApplication = true,
@@ -119,6 +119,10 @@ internal sealed record Scenario(string Name, string Description, Func<AppTestOpt
     public bool HangsSentinel { get; private init; }
 
     public bool IsSwitchover { get; private init; }
+
+    /// <summary>A cold start must outlast the client's first attempts to connect, or it would pass one that then gives up.</summary>
+    public (ProxyMode Mode, TimeSpan Duration)[] GetSteps(AppTestOptions options, ClientLibrary library) =>
+        Steps(StartsApplication ? options with { Outage = options.Outage ?? library.ColdStartOutage } : options);
 
     public static IReadOnlyList<Scenario> GetDefaults(bool withSentinel) => [.. GetAll(withSentinel).Where(scenario => scenario.IsDefault)];
 

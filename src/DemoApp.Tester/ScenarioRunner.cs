@@ -139,7 +139,7 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
             await lab.Proxies[0].SetModeAsync(ProxyMode.Hung, ct);
             await Task.Delay(SentinelLead, lab.Time, ct);
         }
-        var steps = scenario.Steps(Options);
+        var steps = scenario.GetSteps(Options, ClientLibrary.Find(lab.Log.Library));
         await lab.First.SetModeAsync(steps[0].Mode, ct);
         var hitAt = Now;
         if (scenario.FlushesScripts)

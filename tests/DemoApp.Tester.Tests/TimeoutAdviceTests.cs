@@ -46,6 +46,20 @@ public sealed class TimeoutAdviceTests
     }
 
     [Theory]
+    [InlineData("cold-start", "SE.Redis-DC-aspnet", null, 20)]
+    [InlineData("cold-start", "SE.Redis", 3, 3)]
+    [InlineData("cold-start", "ioredis", null, 7)]
+    [InlineData("outage", "SE.Redis", null, 4)]
+    public void ColdStart_OutlastsTheClientsFirstAttempts_UnlessItsLengthIsSet(string name, string library, int? outage, int seconds)
+    {
+        var options = new AppTestOptions(["app"]) { Outage = outage * TimeSpan.FromSeconds(1) };
+
+        var steps = Scenario.All.Single(scenario => scenario.Name == name).GetSteps(options, ClientLibrary.Find(library));
+
+        Assert.Equal(seconds, steps.Sum(step => step.Duration.TotalSeconds));
+    }
+
+    [Theory]
     [InlineData("SE.Redis", true, "ConnectionStrings__redis={address},OPTIONS")]
     [InlineData("redis-py", true, "REDIS_URL={url}?OPTIONS")]
     [InlineData("SE.Redis", false, null)]

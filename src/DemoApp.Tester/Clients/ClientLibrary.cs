@@ -38,6 +38,8 @@ internal sealed record ClientLibrary(string Reported, string Name, string Timeou
             Multiplexes = true,
             Subscriber = "protocol=resp3,keepAlive=1,syncTimeout=400,asyncTimeout=400 with ReconnectRetryPolicy = new LinearRetry(500)",
             ColdStart = "abortConnect=false",
+            // Version 4 waits out three attempts of 5 s before its first connect throws.
+            ColdStartOutage = TimeSpan.FromSeconds(20),
             ReadOnly = "ConfigCheckSeconds = 1 with the hosted service LeaveReplica",
             TimeoutChecks = "HeartbeatInterval = TimeSpan.FromMilliseconds(100)",
             Fallback = "In a .NET cache, HybridCache does that, and IDistributedCache does not.",
@@ -98,6 +100,9 @@ internal sealed record ClientLibrary(string Reported, string Name, string Timeou
 
     /// <summary>Lets the application start while Redis is down; null if it has no such setting.</summary>
     public string? ColdStart { get; private init; }
+
+    /// <summary>An outage that outlasts its first attempts to connect; null if the usual one does.</summary>
+    public TimeSpan? ColdStartOutage { get; private init; }
 
     /// <summary>Makes it notice a timeout at once; null if it does so by default.</summary>
     public string? TimeoutChecks { get; private init; }

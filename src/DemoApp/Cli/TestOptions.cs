@@ -79,7 +79,7 @@ internal sealed class TestOptions
         Value("--back-within", "TIME", ParseDuration, (test, time) => test with { BackWithin = time },
             "how soon after the database's return it must work again (5s)"),
         Value("--outage", "TIME", ParseDuration, (test, time) => test with { Outage = time },
-            "how long Redis is down in outage (4s) and cold-start (7s)"),
+            "how long Redis is down in outage (4s) and cold-start (7s, or 20s for StackExchange.Redis)"),
         Value("--learn", "TIME", ParseDuration, (test, time) => test with { Learn = time },
             "how long the application is watched before the first fault (3s)"),
         Value("--start-timeout", "TIME", ParseDuration, (test, time) => test with { StartTimeout = time },
