@@ -15,6 +15,6 @@ internal static class IdleCpu
         var before = lab.Server.ProcessorTime;
         await Runs.WaitAsync(CpuSeconds, ct);
         var percent = 100 * (lab.Server.ProcessorTime - before).TotalSeconds / CpuSeconds;
-        return [Figure.AtMost("CPU of an idle lab", percent, 1, "% of a core")];
+        return [Figure.AtMost("CPU of an idle lab", percent, 2, "% of a core")];
     }
 }

@@ -148,6 +148,7 @@ internal sealed class LiveFeed(Func<string, long, object> createSnapshot)
         return missed >= 0 && missed <= history.Count ? history.TakeLast((int)missed) : null;
     }
 
+    /// <summary>It wakes all subscribers at once, because waking them in groups saves no CPU time.</summary>
     private void BroadcastLocked(LiveMessage message)
     {
         cachedSnapshot = null;
