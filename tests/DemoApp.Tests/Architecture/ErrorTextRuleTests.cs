@@ -30,7 +30,6 @@ public sealed partial class ErrorTextRuleTests
         ("Redis/Canary.cs", 1, "runs only in the lab, where everybody reads the whole cause"),
         ("Redis/Connections/ConnectDiagnosis.cs", 1, Logs),
         ("Redis/Connections/KeyCheck.cs", 1, Parses),
-        ("Redis/Connections/ShardProbe.cs", 1, Parses),
         ("Redis/Connections/TestdbConnection.cs", 1, Logs),
         ("Redis/Probing/CommandProbes.cs", 3, Parses),
         ("Redis/Routes/ConnectionSpreader.cs", 1, Logs),
