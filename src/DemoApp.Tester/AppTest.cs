@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using DemoApp.Tester.Learning;
 using DemoApp.Tester.Output;
 using DemoApp.Tester.Processes;
@@ -10,6 +9,8 @@ namespace DemoApp.Tester;
 /// <summary>Learns what the application does, and plays each scenario.</summary>
 internal sealed class AppTest(TestLab lab, TestReport report, TextWriter output)
 {
+    private static readonly TimeSpan GuardInterval = TimeSpan.FromSeconds(1);
+
     private AppTestOptions Options => lab.Options;
 
     /// <summary>Adds the results to the report, or why the rest could not be run.</summary>
@@ -19,7 +20,7 @@ internal sealed class AppTest(TestLab lab, TestReport report, TextWriter output)
         try
         {
             await StartAsync(application, ct);
-            await RunScenariosAsync(application, ct);
+            await RunGuardedAsync(application, ct);
         }
         catch (AppTestException e) when (!ct.IsCancellationRequested)
         {
@@ -41,28 +42,33 @@ internal sealed class AppTest(TestLab lab, TestReport report, TextWriter output)
             output.WriteLine($"Waiting for the application to {what} at {Options.Listen}:{lab.Port}{trust}");
             return;
         }
-        if (Options.Command is not [])
+        foreach (var (worker, environment) in lab.GetEnvironments())
         {
-            Announce($"Starting {Options.CommandText}", StartInfo.ForApplication(Options.Command), worker: 0);
-        }
-        foreach (var (index, worker) in Options.WorkerTexts.Index())
-        {
-            Announce($"Starting worker {index + 1}: {worker}", StartInfo.ForShell(Options.Workers[index]), index + 1);
+            var what = worker == 0 ? Options.CommandText : $"worker {worker}: {Options.WorkerTexts.ElementAt(worker - 1)}";
+            output.WriteLine($"Starting {what}");
+            report.Variables[worker] = [.. environment.Describe()];
+            Array.ForEach(report.Variables[worker], line => output.WriteLine($"  {line}"));
         }
         await application.StartAsync(ct);
     }
 
-    private void Announce(string heading, ProcessStartInfo command, int worker)
+    /// <summary>Runs the scenarios, and breaks them off as soon as the application is connected to another Redis.</summary>
+    private async Task RunGuardedAsync(Application application, CancellationToken ct)
     {
-        output.WriteLine(heading);
-        var environment = lab.GetEnvironment(command, worker);
-        string[] variables = [.. environment.Describe()];
-        report.Variables[worker] = variables;
-        Array.ForEach(variables, line => output.WriteLine($"  {line}"));
-        // If that Redis is down, the test would otherwise say this only after --start-timeout.
-        foreach (var option in environment.SuggestOptions())
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        Task[] tasks = [GuardAsync(application, stop.Token), RunScenariosAsync(application, stop.Token)];
+        var first = await Task.WhenAny(tasks);
+        await stop.CancelAsync();
+        await Task.WhenAll(tasks).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await first;
+    }
+
+    private async Task GuardAsync(Application application, CancellationToken ct)
+    {
+        while (true)
         {
-            output.WriteLine($"  Your settings have another address that looks like Redis. If the service uses it, stop and add {option}.");
+            await Task.Delay(GuardInterval, lab.Time, ct);
+            application.CheckConnections();
         }
     }
 
@@ -70,7 +76,7 @@ internal sealed class AppTest(TestLab lab, TestReport report, TextWriter output)
     {
         var (learner, runner) = (new Learner(lab, application, output), new ScenarioRunner(lab, application));
         var baseline = report.Baseline = await learner.LearnAsync(ct);
-        report.Costs.AddRange(learner.DescribeStart());
+        report.Costs.AddRange(learner.DescribeStart(baseline));
         TextReport.WriteBaseline(report, output);
 
         // The test cannot take a seed back from the user's server, and the command may refuse to seed twice.

@@ -117,4 +117,4 @@ internal sealed record AppTestOptions(IReadOnlyList<string> Command)
 }
 
 /// <summary>The test could not be run, so there is no verdict. The message tells the user what to do.</summary>
-internal sealed class AppTestException(string message) : Exception(message);
+internal class AppTestException(string message) : Exception(message);

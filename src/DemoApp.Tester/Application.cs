@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using DemoApp.Tester.Addresses;
 using DemoApp.Tester.Learning;
 using DemoApp.Tester.Processes;
 using DemoApp.Tester.Requests;
@@ -15,6 +16,7 @@ internal sealed class Application(TestLab lab, TextWriter output) : IAsyncDispos
     private static readonly TimeSpan StopTimeout = TimeSpan.FromMinutes(2);
 
     private List<WorkerSupervisor> workers = [];
+    private ConnectionGuard? guard;
 
     /// <summary>Null before the first start, and without a command after <c>--</c>.</summary>
     public ChildProcess? Process { get; private set; }
@@ -26,6 +28,9 @@ internal sealed class Application(TestLab lab, TextWriter output) : IAsyncDispos
 
     /// <summary>Whether a restart leaves Redis as it is, because the application would not write its seed data again.</summary>
     public bool KeepsData { get; set; }
+
+    /// <summary>Whether its own address, and so its options, may be in a source that the test cannot read.</summary>
+    public bool MayHaveReplacedOptions { get; private set; }
 
     /// <summary>Null unless its process has exited.</summary>
     public int? ExitCode => Process?.ExitCode;
@@ -47,10 +52,24 @@ internal sealed class Application(TestLab lab, TextWriter output) : IAsyncDispos
                 throw new AppTestException($"Another program already listens at {url.Authority}. Stop it, or use another port.");
             }
         }
+        var environments = lab.GetEnvironments().Values;
+        guard ??= lab.CreateGuard(environments.SelectMany(environment => environment.AllowedServers));
+        MayHaveReplacedOptions = environments.All(environment => environment.MayReplaceUnseenOptions);
         StartedAt = lab.Log.Now;
         Load = new(lab.Options.Requests, lab.Log, lab.Time);
         Process = lab.Options.Command is [] ? null : lab.Start(StartInfo.ForApplication(lab.Options.Command));
         workers = [.. Enumerable.Range(1, lab.Options.Workers.Count).Select(number => new WorkerSupervisor(lab, number))];
+    }
+
+    /// <summary>Looks at the connections of the command, the workers and their descendants. Any thread may call it.</summary>
+    /// <exception cref="AppTestException">One of them is connected to another Redis.</exception>
+    public void CheckConnections()
+    {
+        HashSet<int> started = [.. workers.Select(worker => worker.ProcessId).Append(Process?.Id).OfType<int>()];
+        if (OperatingSystem.IsLinux() && started.Count > 0)
+        {
+            guard?.Check(ProcessFamily.FindRunning(started, includesOrphans: true));
+        }
     }
 
     /// <summary>Stops the processes, and usually empties a server that the test owns, so that the next start is like the first.</summary>

@@ -1,3 +1,4 @@
+using DemoApp.Tester.Addresses;
 using DemoApp.Tester.Learning;
 using DemoApp.Tester.Processes;
 using DemoApp.Tester.Requests;
@@ -15,6 +16,7 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
     private bool hasNamedObstacle, hasNamedProblem, isRestarted;
     private TimeSpan urlsServedAt;
     private Activity[] seeds = [];
+    private FirstRequests? firstRequests;
 
     /// <summary>Whether the first start made a write that is no part of the application's recurring work.</summary>
     public bool HasSeeded => seeds.Length > 0;
@@ -53,6 +55,11 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
             Workers.CheckExits();
             var problem = watch.FindProblem(Exchanges, application.Load.Read(servedAt), Now);
             application.Load.IsPaused = watch.PausesRequests;
+            var isOverdue = problem is not (null or Watch.StillWatching) && Now - servedAt >= Watch.MaxRounds * Options.Learn;
+            if (isOverdue && OnlyRedirects)
+            {
+                throw new AppTestException(problem!);
+            }
             return problem;
         }
     }
@@ -92,9 +99,13 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
         }
     }
 
-    /// <summary>Returns remarks on refused probes, on the workers' exits, and on each <c>--ignore</c> that matches nothing.</summary>
-    public IEnumerable<Cost> DescribeStart()
+    /// <summary>Returns remarks on redirects, refused probes, the workers' exits, and each <c>--ignore</c> that matches nothing.</summary>
+    public IEnumerable<Cost> DescribeStart(Baseline baseline)
     {
+        foreach (var redirect in Redirects.Where(response => baseline.Urls.Any(url => url.Url == response.Url && !url.UsesRedis)))
+        {
+            yield return new(DescribeRedirect(redirect));
+        }
         if (Exchanges.Where(Refusals.IsRefused).Select(Refusals.GetName).Distinct().ToList() is [_, ..] refused)
         {
             yield return new($"At connect, {lab.Server.Name} refused {string.Join(", ", refused)}. The client went on without that.");
@@ -114,14 +125,27 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
     {
         if (Options.Requests.Urls is not [])
         {
-            var requests = new FirstRequests(Options.Requests.Urls, url => application.Load.ProbeAsync(url, ct), lab.Log);
+            var requests = firstRequests = new(Options.Requests.Urls, SendAsync, lab.Log);
             await WaitAsync(() => requests.Poll(UsesTestRedis), ct);
         }
         urlsServedAt = Now;
-        await WaitAsync(() => Workers.FindProblem(), ct);
+        await WaitAsync(FindWorkerProblem, ct);
         await WaitAsync(AwaitConnection, ct);
         application.Load.Start();
         return Now;
+
+        Task<RequestSample> SendAsync(string url)
+        {
+            application.CheckConnections();
+            return application.Load.ProbeAsync(url, ct);
+        }
+
+        // This also runs once without a worker, because the first requests may have opened a connection.
+        string? FindWorkerProblem()
+        {
+            application.CheckConnections();
+            return Workers.FindProblem();
+        }
     }
 
     /// <summary>Holds back further requests, whose writes might reach the user's own Redis. A client may connect on a timer.</summary>
@@ -157,7 +181,8 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
         await lab.WaitAsync(() => IsReady() || HasTimedOut(), TimeSpan.FromDays(1), ct);
         if (problem is not null)
         {
-            var hint = SeedRemark ?? (LastError is "" ? " If it needs longer to start, raise --start-timeout." : "");
+            var mayBeStarting = LastError is "" && !OnlyRedirects && (!HasStarted || urlsServedAt >= application.StartedAt);
+            var hint = SeedRemark ?? DatabaseRemark ?? (mayBeStarting ? " If it needs longer to start, raise --start-timeout." : "");
             throw Explain($"Gave up after {Wording.Format(Options.StartTimeout)}. {problem}{hint}");
         }
 
@@ -179,7 +204,8 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
             if (exitCode is { } code)
             {
                 var when = isRestarted ? "after its restart for the next scenario" : "before the test began";
-                throw new AppTestException($"The command exited with code {code} {when}. It must keep running.{SeedRemark}{LastError}");
+                throw new AppTestException(
+                    $"The command exited with code {code} {when}. It must keep running.{SeedRemark ?? DatabaseRemark}{LastError}");
             }
             CheckObstacle();
             try
@@ -188,7 +214,7 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
                 NameProblem(problem);
                 return problem is null;
             }
-            catch (AppTestException e) when (!HasConnected)
+            catch (AppTestException e) when (e is not OtherRedisException && (!HasConnected || Redirects.Any()))
             {
                 throw Explain(e.Message);
             }
@@ -202,7 +228,8 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
             return;
         }
         hasNamedProblem = true;
-        output.WriteLine($"Still waiting, for up to {Wording.Format(Options.StartTimeout)}. {OutputTail.ToPlainText(problem)}");
+        var text = OutputTail.ToPlainText(problem + DatabaseRemark);
+        output.WriteLine($"Still waiting, for up to {Wording.Format(Options.StartTimeout)}. {text}");
         if (urlsServedAt < application.StartedAt)
         {
             Array.ForEach(OutputTail.Quote("The command's", application.Process?.GetOutput() ?? []), output.WriteLine);
@@ -238,6 +265,29 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
         ? $"\nAt its first start it sent {seed}, and it has not done so again. If it needs that data, run data-loss alone or last."
         : null;
 
+    /// <summary>StackExchange.Redis asks how many databases there are, and then fails by itself, so the server refuses nothing.</summary>
+    private string? DatabaseRemark
+    {
+        get
+        {
+            var hasAsked = lab.Server.IsReplicated && Exchanges.Any(exchange => exchange.Activity.Command is "CONFIG");
+            var hasOtherCause = Exchanges.Any(exchange => exchange.IsWork) || LastError is not "" || Redirects.Any();
+            return hasAsked && !hasOtherCause
+                ? $"\n{lab.Server.Name} has only database 0. If the application selects another, add --server redis-server."
+                : null;
+        }
+    }
+
+    /// <summary>A service that has answered every URL, and not with "unavailable", has started. Its workers may not have.</summary>
+    private bool HasStarted =>
+        firstRequests?.Responses.Count(response => response.Status is not (null or 502 or 503 or 504)) == Options.Requests.Urls.Count;
+
+    private IEnumerable<RequestSample> Redirects => firstRequests?.Responses.Where(response => response.Location is not null) ?? [];
+
+    /// <summary>Waiting would not help such a service.</summary>
+    private bool OnlyRedirects =>
+        Redirects.Any() && Redirects.Count() == Options.Requests.Urls.Count && !Exchanges.Any(exchange => exchange.IsWork);
+
     /// <summary>A line with the server's last error, if a connection ended with one.</summary>
     private string LastError => Refusals.FindLastError(Exchanges) switch
     {
@@ -246,8 +296,13 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
         var last => $"\nThe last error reply was to {last.Activity}: {last.Error}",
     };
 
+    private static string DescribeRedirect(RequestSample response) =>
+        $"{response.Url} answers {response.Status}, and redirects to {response.Location}. "
+        + "The test follows no redirect, so give --url the address that uses Redis.";
+
     private AppTestException Explain(string problem)
     {
+        problem = string.Join('\n', Redirects.Select(DescribeRedirect).Prepend(problem));
         if (HasConnected)
         {
             return new(problem + LastError);
@@ -270,12 +325,8 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
         {
             return usual;
         }
-        var command = Options.Command is [] ? StartInfo.ForShell(Options.Workers[0]) : StartInfo.ForApplication(Options.Command);
-        if (lab.GetEnvironment(command).SuggestOptions().ToList() is [_, ..] found)
-        {
-            return $"{usual}\nYour settings seem to have an address of Redis under another name. Add {string.Join(" or ", found)}.";
-        }
-        return $"{usual}\nFor another name, add --env 'ConnectionStrings__cache={{address}}' or --env 'CACHE_URL={{url}}'.";
+        return $"{usual}\nFor another name, add --env 'ConnectionStrings__cache={{address}}' or --env 'CACHE_URL={{url}}'.\n"
+            + ConnectionGuard.CodeWins;
     }
 
     private string Describe(Exchange refused) => $"{lab.Server.Name} refuses that: {refused.Error}\n{Advise(refused)}";

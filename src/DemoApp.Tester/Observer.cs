@@ -28,6 +28,7 @@ internal sealed class Observer(
             EarlierRequests = [.. application.Load.Read(application.StartedAt).Where(request => !request.LastedUntil(since))],
             Modes = [.. lab.First.History.Where(step => step.At >= beganAt)],
             Library = ClientLibrary.Find(lab.Log.Library),
+            MayHaveReplacedOptions = application.MayHaveReplacedOptions,
             ExitCode = application.ExitCode,
             WorkerExits = [.. application.WorkerExits.Where(exit => exit.At >= beganAt)],
             ReachesOnlyReplica = lab.First.ReachesOnlyReplica,

@@ -60,8 +60,26 @@ internal sealed record TestLab(
     }
 
     /// <summary>Returns what <see cref="Start"/> would give a command, without starting it.</summary>
-    /// <exception cref="AppTestException">The command would replace the address, or one of its files cannot be read.</exception>
+    /// <exception cref="AppTestException">The command may use another Redis, or one of its files cannot be read.</exception>
     public CommandEnvironment GetEnvironment(ProcessStartInfo command, int worker = 0) => new(command, GetAddress(worker));
+
+    /// <summary>Returns the same for the command, at 0, and for each worker, at its number.</summary>
+    public SortedDictionary<int, CommandEnvironment> GetEnvironments()
+    {
+        SortedDictionary<int, CommandEnvironment> environments = [];
+        if (Options.Command is not [])
+        {
+            environments[0] = GetEnvironment(StartInfo.ForApplication(Options.Command));
+        }
+        foreach (var (index, worker) in Options.Workers.Index())
+        {
+            environments[index + 1] = GetEnvironment(StartInfo.ForShell(worker), index + 1);
+        }
+        return environments;
+    }
+
+    public ConnectionGuard CreateGuard(IEnumerable<DnsEndPoint> allowed) =>
+        new(Options.Listen, [.. Proxies.SelectMany(proxy => proxy.WorkerPorts.Append(proxy.Port))], [.. allowed]);
 
     /// <returns>Whether the condition came true before the timeout.</returns>
     public async Task<bool> WaitAsync(Func<bool> condition, TimeSpan timeout, CancellationToken ct)

@@ -22,6 +22,9 @@ internal sealed class WorkerSupervisor : IAsyncDisposable
 
     public IEnumerable<WorkerExit> Exits => exits;
 
+    /// <summary>The id of its last process; null if the shell could not be started.</summary>
+    public int? ProcessId => current?.Id;
+
     /// <summary>Prefers the output of the last process that exited, because its successor may not have printed the error yet.</summary>
     public string[] DescribeOutput() =>
         OutputTail.Quote($"{lab.Options.NameWorker(number)}'s", exits.LastOrDefault()?.Output ?? current?.GetOutput() ?? []);

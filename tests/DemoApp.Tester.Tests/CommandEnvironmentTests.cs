@@ -6,7 +6,7 @@ using Xunit;
 
 namespace DemoApp.Tester.Tests;
 
-public sealed class CommandEnvironmentTests : IDisposable
+public sealed class CommandEnvironmentTests : CommandFolder
 {
     private const string Redis = "ConnectionStrings__redis";
 
@@ -23,12 +23,6 @@ public sealed class CommandEnvironmentTests : IDisposable
           },
         }
         """;
-
-    private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory("demoapp settings ");
-    private readonly Dictionary<string, string> inherited = [];
-    private AppTestOptions options = new([]);
-
-    public void Dispose() => folder.Delete(recursive: true);
 
     [Fact]
     public void Command_WithoutOwnSettings_GetsThePlainAddresses() => Assert.Equal(
@@ -59,7 +53,7 @@ public sealed class CommandEnvironmentTests : IDisposable
     [InlineData("redis://mine?host=other&port=1&family=6", "", "drops host, port, family")]
     public void Url_ThatIsInherited_KeepsOnlyListedOptions(string own, string kept, string note)
     {
-        inherited["REDIS_URL"] = own;
+        Inherited["REDIS_URL"] = own;
 
         Assert.Equal($"redis://127.0.0.1:7001{kept}", Create().GetValues()["REDIS_URL"]);
         Assert.Equal([$"REDIS_URL=redis://127.0.0.1:7001{kept}", $"  From your REDIS_URL, the test {note}."], Describe()[..2]);
@@ -68,7 +62,7 @@ public sealed class CommandEnvironmentTests : IDisposable
     [Fact]
     public void Urls_ThatAreInherited_GiveEachClusterTheOptionsOfTheFirst()
     {
-        inherited["REDIS_URLS"] = "redis://a?socket_timeout=1,redis://:s3cret@b?socket_timeout=2";
+        Inherited["REDIS_URLS"] = "redis://a?socket_timeout=1,redis://:s3cret@b?socket_timeout=2";
 
         Assert.Equal("redis://127.0.0.1:7001?socket_timeout=1,redis://127.0.0.1:7002?socket_timeout=1", Create().GetValues()["REDIS_URLS"]);
     }
@@ -82,7 +76,7 @@ public sealed class CommandEnvironmentTests : IDisposable
     [InlineData("DOTNET_ConnectionStrings:Redis")]
     public void Variable_UnderAnotherSpelling_GetsTheTestsAddressToo(string name)
     {
-        inherited[name] = "mine:6379,syncTimeout=300";
+        Inherited[name] = "mine:6379,syncTimeout=300";
 
         var values = Create().GetValues();
 
@@ -116,14 +110,14 @@ public sealed class CommandEnvironmentTests : IDisposable
         {
             WriteSettings(file, $"mine,keepAlive={index + 1}");
         }
-        Write("Shop/Shop.csproj", "");
+        Write("Shop/Shop.csproj", "<Project />");
         Write("Shop/Properties/launchSettings.json", Profiles);
         Write("Script/cart.run.json", """
             { "profiles": { "cart": { "commandName": "Project", "environmentVariables": { "DOTNET_ENVIRONMENT": "Night" } } } }
             """);
         if (variable.Split('=', 2) is [var name, var value])
         {
-            inherited[name] = value;
+            Inherited[name] = value;
         }
 
         Assert.Equal($"127.0.0.1:7001,keepAlive={keepAlive}", Create(command).GetValues()[Redis]);
@@ -135,7 +129,7 @@ public sealed class CommandEnvironmentTests : IDisposable
     public void Appsettings_WithByteOrderMarkCommentsAndCrLf_AreRead(string encoding)
     {
         const string text = "// Shop\r\n{ /* local */ \"connectionstrings:REDIS\": \"mine,asyncTimeout=400\",\r\n}\r\n";
-        File.WriteAllText(Path.Combine(folder.FullName, "appsettings.json"), text, Encoding.GetEncoding(encoding));
+        File.WriteAllText(Path.Combine(Folder, "appsettings.json"), text, Encoding.GetEncoding(encoding));
 
         Assert.Equal("127.0.0.1:7001,asyncTimeout=400", Create().GetValues()[Redis]);
     }
@@ -180,7 +174,7 @@ public sealed class CommandEnvironmentTests : IDisposable
     public void Setting_ThatLeadsToTheTestsPort_GoesAhead_AndIsNamed(string command)
     {
         Write("Properties/launchSettings.json", Profiles);
-        options = options with { Port = 6379 };
+        Options = Options with { Port = 6379 };
 
         Assert.Single(Describe(command), line => line.EndsWith(" sets its own value, which wins.", StringComparison.Ordinal));
     }
@@ -188,7 +182,7 @@ public sealed class CommandEnvironmentTests : IDisposable
     [Fact]
     public void Setting_WithTheTestsPortOnAnotherHost_IsRefused()
     {
-        options = options with { Port = 6379 };
+        Options = Options with { Port = 6379 };
 
         Assert.StartsWith("The command sets REDIS_URL,", Refuse("env REDIS_URL=redis://mine:6379 app"), StringComparison.Ordinal);
     }
@@ -201,7 +195,7 @@ public sealed class CommandEnvironmentTests : IDisposable
     [InlineData("s3cret {other}", "s3cret {other}", "CACHE is set by --env")]
     public void Env_IsFilledIn_AndShownWithoutSecrets(string template, string value, string shown)
     {
-        options = options with { Variables = [new("CACHE", template)] };
+        Options = Options with { Variables = [new("CACHE", template)] };
 
         Assert.Equal((value, shown), (Create().GetValues()["CACHE"], Describe()[^1]));
     }
@@ -212,7 +206,7 @@ public sealed class CommandEnvironmentTests : IDisposable
     public void Env_ForAnOwnConnectionString_KeepsItsOptionsUnlessItHasSome(string template, string kept, string note)
     {
         WriteSettings("appsettings.json", "mine,syncTimeout=1,keepAlive=2");
-        options = options with { Variables = [new("ConnectionStrings__Redis", template)] };
+        Options = Options with { Variables = [new("ConnectionStrings__Redis", template)] };
 
         Assert.Equal($"127.0.0.1:7001{kept}", Create().GetValues()[Redis]);
         Assert.Equal([$"ConnectionStrings__Redis=127.0.0.1:7001{kept}", $"  From appsettings.json, the test {note}."], Describe()[4..]);
@@ -222,8 +216,8 @@ public sealed class CommandEnvironmentTests : IDisposable
     public void Env_WithoutAPlaceholder_SetsOnlyItsOwnName_AndChoosesTheAppsettings()
     {
         WriteSettings("appsettings.Staging.json", "mine,keepAlive=2");
-        inherited["ENVIRONMENT"] = "ci";
-        options = options with { Variables = [new("DOTNET_ENVIRONMENT", "Staging")] };
+        Inherited["ENVIRONMENT"] = "ci";
+        Options = Options with { Variables = [new("DOTNET_ENVIRONMENT", "Staging")] };
 
         var values = Create().GetValues();
 
@@ -233,7 +227,7 @@ public sealed class CommandEnvironmentTests : IDisposable
     [Fact]
     public void Env_WithAFixedAddress_IsRefused()
     {
-        options = options with { Variables = [new("REDIS_URL", "redis://mine")] };
+        Options = Options with { Variables = [new("REDIS_URL", "redis://mine")] };
 
         Assert.StartsWith("--env sets REDIS_URL, which would replace", Refuse("app"), StringComparison.Ordinal);
     }
@@ -241,8 +235,8 @@ public sealed class CommandEnvironmentTests : IDisposable
     [Fact]
     public void OwnServer_WithTls_GivesItsCredentialsAndProtocol_AndShowsNoPassword()
     {
-        inherited["REDIS_URL"] = "redis://mine?protocol=2&socket_timeout=1";
-        options = options with
+        Inherited["REDIS_URL"] = "redis://mine?protocol=2&socket_timeout=1";
+        Options = Options with
         {
             Redis = RedisUrl.Parse("redis://ada:s3%20cret@db/2?protocol=3", out _),
             UsesTls = true,
@@ -261,58 +255,77 @@ public sealed class CommandEnvironmentTests : IDisposable
     [Fact]
     public void Sentinels_ThatAreInherited_AreReplacedOrRemoved()
     {
-        inherited["REDIS_SENTINELS"] = "mine:26379";
+        Inherited["REDIS_SENTINELS"] = "mine:26379";
         WriteSettings("appsettings.json", "mine:26379,serviceName=own,asyncTimeout=400");
         Assert.Null(Create().GetValues()["REDIS_SENTINELS"]);
 
-        options = options with { UsesSentinel = true };
+        Options = Options with { UsesSentinel = true };
         var values = Create().GetValues();
 
         Assert.Equal("127.0.0.1:7001,127.0.0.1:7002", values["REDIS_SENTINELS"]);
         Assert.Equal("127.0.0.1:7001,127.0.0.1:7002,serviceName=mymaster,asyncTimeout=400", values[Redis]);
     }
 
-    [Fact]
-    public void Addresses_UnderOtherNames_AreSuggestedForEnv()
+    [Theory]
+    [InlineData("shop.redis.cache.windows.net:6380", ",abortConnect=false", "keeps abortConnect, and drops ssl")]
+    [InlineData("shop.redis.cache.windows.net:6380,abortConnect=true", ",abortConnect=true", "keeps abortConnect, and drops ssl")]
+    [InlineData("shop.redislabs.com:12000", ",abortConnect=false,protocol=resp3", "keeps abortConnect, protocol")]
+    [InlineData("mine,defaults=amr", ",abortConnect=false,protocol=resp3", "keeps abortConnect, protocol, and drops defaults, ssl")]
+    public void ConnectionString_OfAProvider_KeepsWhatTheLibrarySetsForIt(string own, string kept, string note)
     {
-        Write("appsettings.json", """
-            {
-              "ConnectionStrings": { "cache": "mine:6379", "orders": "Server=db,1433;Database=a", "Redis": "localhost" },
-              "Redis": { "Configuration": "mine,ssl=true", "Host": "localhost", "InstanceName": "shop" }
-            }
+        WriteSettings("appsettings.json", own);
+
+        Assert.Equal([$"{Redis}=127.0.0.1:7001{kept}", $"  From appsettings.json, the test {note}."], Describe()[4..]);
+    }
+
+    [Theory]
+    [InlineData("dotnet run -p Shop -lp own")]
+    [InlineData("dotnet run -p:Version=2 -p Trim=true -p=Shop/Shop.csproj -lp own")]
+    public void Profile_OfAProjectAfterTheShortOption_IsChecked(string command)
+    {
+        Write("Shop/Shop.csproj", "<Project />");
+        Write("Shop/Properties/launchSettings.json", Profiles);
+
+        Assert.StartsWith("The profile 'own' in Shop/Properties/launchSettings.json sets", Refuse(command), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("%REDIS_HOST%:%REDIS_PORT%,asyncTimeout=400", true)]
+    [InlineData("$(REDIS_HOST):$(REDIS_PORT)", true)]
+    [InlineData("%MINE%:%REDIS_PORT%", false)]
+    [InlineData("%REDIS_HOST%:6379", false)]
+    public void Profile_WithVariables_GoesAheadIfTheyLeadToTheTest(string value, bool goesAhead)
+    {
+        Inherited["MINE"] = "cache.example.com";
+        Write("Properties/launchSettings.json", $$"""
+            { "profiles": { "web": { "commandName": "Project", "environmentVariables": { "{{Redis}}": "{{value}}" } } } }
             """);
-        inherited["BROKER"] = "rediss://:s3cret@mine";
 
-        Assert.Equal(
-            ["--env 'BROKER={url}'", "--env 'ConnectionStrings__cache={address}'", "--env 'Redis__Configuration={address}'"],
-            Create().SuggestOptions());
+        Assert.Equal(goesAhead, Record.Exception(() => Create("dotnet run")) is null);
     }
 
-    private CommandEnvironment Create(string command = "app")
+    [Theory]
+    [InlineData("Shop.csproj", "<Project><PropertyGroup><UserSecretsId> own </UserSecretsId></PropertyGroup></Project>", "own")]
+    [InlineData("Shop.csproj", "<Project><!-- <UserSecretsId>old</UserSecretsId> --></Project>", "shared")]
+    [InlineData("cart.cs", "#:sdk Microsoft.NET.Sdk.Web\r\n#:property UserSecretsId=own\r\n", "own")]
+    public void UserSecretsId_ComesFromTheProject_OrFromItsSharedProperties(string file, string text, string id)
     {
-        var words = ShellWords.Split(command);
-        var start = new ProcessStartInfo(words[0], words[1..]) { WorkingDirectory = folder.FullName };
-        start.Environment.Clear();
-        foreach (var (name, value) in inherited)
-        {
-            start.Environment[name] = value;
-        }
-        return new(start, new(options, "127.0.0.1", [7001, 7002]));
+        Write("Directory.Build.props", "<Project><PropertyGroup><UserSecretsId>shared</UserSecretsId></PropertyGroup></Project>");
+
+        Assert.Equal(id, UserSecrets.FindId(Write($"Shop/{file}", text)));
     }
 
-    private string[] Describe(string command = "app") => [.. Create(command).Describe().Select(WithoutFolder)];
+    [Fact]
+    [CiTier]
+    public async Task UserSecretsId_OfASingleFile_IsTheSdks()
+    {
+        var file = Write("Cart.cs", "return;");
 
-    private string Refuse(string command) => WithoutFolder(Assert.Throws<AppTestException>(() => Create(command)).Message);
+        var sdk = await Process.RunAndCaptureTextAsync(
+            "dotnet", ["build", file, "-getProperty:UserSecretsId"], TestContext.Current.CancellationToken);
 
-    private string WithoutFolder(string text) =>
-        text.Replace(SettingsFile.GetName(folder.FullName) + Path.DirectorySeparatorChar, "", StringComparison.Ordinal).Replace('\\', '/');
+        Assert.Equal(sdk.StandardOutput.Trim(), UserSecrets.FindId(file));
+    }
 
     private void WriteSettings(string file, string redis) => Write(file, $$"""{ "ConnectionStrings": { "Redis": "{{redis}}" } }""");
-
-    private void Write(string file, string text)
-    {
-        var path = Path.Combine(folder.FullName, file);
-        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-        File.WriteAllText(path, text);
-    }
 }

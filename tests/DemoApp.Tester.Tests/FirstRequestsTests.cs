@@ -55,6 +55,18 @@ public sealed class FirstRequestsTests
         Assert.Equal([("hangs", 0), ("200", 5)], sent);
     }
 
+    [Fact]
+    public void Url_ThatKeepsRefusingTheRequest_StopsTheTestWithItsText()
+    {
+        var error = Assert.Throws<AppTestException>(() => Run(120, "400"));
+
+        Assert.StartsWith("400 answers 400: \"HTTP/2 only.\"\nIt refuses the request itself.", error.Message, StringComparison.Ordinal);
+        Assert.Equal([0, 0.5, 1.5, 3.5, 7.5], GetTimes("400"));
+    }
+
+    [Fact]
+    public void Url_ThatIsRefusedBehindOneThatDoesNotServeYet_IsRepeated() => Assert.Equal("503 answers 503.", Run(120, "503", "400"));
+
     private FirstRequests Create(params string[] urls) => new(urls, SendAsync, log);
 
     private string? Run(double seconds, params string[] urls) => Poll(Create(urls), seconds, hasConnected: false);
@@ -78,6 +90,7 @@ public sealed class FirstRequestsTests
         return url switch
         {
             "hangs" => new TaskCompletionSource<RequestSample>().Task,
+            "400" => Task.FromResult(ended with { Status = 400, ErrorText = "HTTP/2 only." }),
             _ when int.TryParse(url, out var status) => Task.FromResult(ended with { Status = status }),
             _ => Task.FromResult(ended with { NetworkError = url, FailedToConnect = url is "refused" }),
         };

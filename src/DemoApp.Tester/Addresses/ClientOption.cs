@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using DemoApp.Common;
+using StackExchange.Redis;
 
 namespace DemoApp.Tester.Addresses;
 
@@ -9,8 +10,9 @@ internal sealed partial record ClientOption(string Name, string Value)
     /// <summary>These options of StackExchange.Redis say how the client behaves, and nothing about its server.</summary>
     private static readonly string[] ConnectionStringOptions =
     [
-        "abortConnect", "allowAdmin", "asyncTimeout", "configCheckSeconds", "connectRetry", "connectTimeout", "highIntegrity", "keepAlive",
-        "protocol", "responseTimeout", "sharedSubscriptionConnection", "syncTimeout", "tcpKeepAlive", "topologyRefreshSeconds",
+        "abortConnect", "allowAdmin", "asyncTimeout", "configCheckSeconds", "connectMode", "connectRetry", "connectTimeout",
+        "highIntegrity", "keepAlive", "maxLeased", "maxReplySize", "protocol", "responseTimeout", "sharedSubscriptionConnection",
+        "syncTimeout", "tcpKeepAlive", "topologyRefreshSeconds",
     ];
 
     private static readonly string[] UrlOptions =
@@ -44,6 +46,40 @@ internal sealed partial record ClientOption(string Name, string Value)
         string[] parts = ["ssl", "user", "password", "database"];
         var present = parts.Where(part => url[part].Length > 0).Select(part => new ClientOption(part, ""));
         return [.. present, .. ParsePairs(url["rest"].Value.Split('?', '&', ',').Skip(1))];
+    }
+
+    /// <summary>
+    /// Also returns what StackExchange.Redis sets by itself, for a provider's host name or for <c>defaults=</c>. That option cannot be
+    /// kept, because it may turn TLS on.
+    /// </summary>
+    public static List<ClientOption> ParseEffective(string address)
+    {
+        var written = Parse(address);
+        if (RedisUrl.HasScheme(address) || Read(address, ignoreUnknown: true) is not { } effective)
+        {
+            return written;
+        }
+        (bool Applies, ClientOption Option)[] implied =
+        [
+            (!effective.AbortOnConnectFail, new("abortConnect", "false")),
+            (effective.Protocol == RedisProtocol.Resp3, new("protocol", "resp3")),
+            (effective.Ssl, new("ssl", "true")),
+        ];
+        var added = implied.Where(rule => rule.Applies).Select(rule => rule.Option);
+        return [.. written, .. added.Where(option => !written.Exists(option.HasSameName))];
+    }
+
+    /// <returns>Null if StackExchange.Redis refuses the connection string.</returns>
+    public static ConfigurationOptions? Read(string connectionString, bool ignoreUnknown)
+    {
+        try
+        {
+            return ConfigurationOptions.Parse(connectionString, ignoreUnknown);
+        }
+        catch (Exception e) when (e is ArgumentException or FormatException or OverflowException)
+        {
+            return null;
+        }
     }
 
     /// <summary>Masks the value of each option that is on neither list, because it may be a secret.</summary>

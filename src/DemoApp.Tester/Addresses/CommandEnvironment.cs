@@ -1,105 +1,127 @@
 using System.Diagnostics;
+using System.Net;
 using DemoApp.Tester.Processes;
 
 namespace DemoApp.Tester.Addresses;
 
-/// <summary>The variables that lead one command to the test's Redis. They replace the user's address, and keep its options.</summary>
+/// <summary>The variables that lead one command to the test's Redis. They replace the user's addresses, and keep their options.</summary>
 internal sealed class CommandEnvironment
 {
-    private const string Sentinels = "REDIS_SENTINELS";
-
     private readonly TestAddress address;
     private readonly IDictionary<string, string?> inherited;
-    private readonly Launch launch;
-    private readonly List<Setting> settings;
+    private readonly EnvOptions env;
     private readonly OwnSettings own;
+    private readonly Replacements replacements;
+    private readonly Overrides overrides;
 
     /// <summary>The values have placeholders, except for those of a plain <c>--env</c>.</summary>
     private readonly List<KeyValuePair<string, string>> templates;
 
-    /// <exception cref="AppTestException">The command would replace the address, or one of its files cannot be read.</exception>
+    /// <exception cref="AppTestException">The command may use another Redis, or one of its files cannot be read.</exception>
     public CommandEnvironment(ProcessStartInfo start, TestAddress address)
     {
-        (this.address, inherited, launch) = (address, start.Environment, new(start));
-        var given = Options.Variables.Where(variable => variable.Value is not null)
-            .Select(variable => KeyValuePair.Create(variable.Key, variable.Value!)).ToList();
-        templates = [.. GetDefaults(), .. given];
-        var plain = given.Where(variable => !TestAddress.HasPlaceholder(variable.Value));
-        settings = [.. plain.Select(variable => new Setting(variable.Key, variable.Value, SettingSource.EnvOption)), .. launch.Settings];
-        foreach (var name in AddressNames.Append(Sentinels))
+        (this.address, inherited, env) = (address, start.Environment, new(address.Options.Variables));
+        var launch = new Launch(start);
+        List<Setting> settings = [.. env.Settings, .. launch.Settings.Select(setting => setting.Expand(FindVariable))];
+        own = new(launch, settings, inherited);
+        replacements = new(own, settings, address);
+        overrides = new(launch, settings, address);
+        var usual = UsualVariables.GetTemplates(Options).Where(template => !replacements.Keeps(template.Key));
+        templates = [.. usual, .. replacements.Templates, .. env.Templates];
+
+        replacements.RefuseDoubts();
+        foreach (var (name, template) in templates.Where(template => TestAddress.HasPlaceholder(template.Value)))
         {
-            foreach (var setting in settings.Where(setting => setting.Sets(name)))
+            overrides.Check(name, template);
+            if (own.Find(name) is not null)
             {
-                Overrides.Check(setting, name, Options, launch.Profile);
+                overrides.CheckName(name, template);
             }
         }
-        own = new(launch, settings, inherited);
+        if (!env.Keeps(UsualVariables.Sentinels))
+        {
+            overrides.Check(UsualVariables.Sentinels, TestAddress.EndpointsPlaceholder);
+        }
     }
+
+    /// <summary>The servers besides the test's that the user lets the command connect to.</summary>
+    public IEnumerable<DnsEndPoint> AllowedServers => Options.Allowed.Concat(replacements.ExemptServers);
+
+    /// <summary>Whether the test has neither found an address of the user's, nor been given options with <c>--env</c>.</summary>
+    public bool MayReplaceUnseenOptions => !replacements.HasFoundAddress
+        && !env.Templates.Any(template => TestAddress.HasPlaceholder(template.Value) && !TestAddress.IsPlaceholder(template.Value));
 
     private AppTestOptions Options => address.Options;
 
-    private IEnumerable<string> AddressNames =>
-        templates.Where(template => TestAddress.HasPlaceholder(template.Value)).Select(template => template.Key);
-
     /// <summary>Without <c>--sentinel</c>, the user's own Sentinels would lead a client to the user's own master.</summary>
     private IEnumerable<string> Removed =>
-        inherited.Keys.Where(name => !Options.UsesSentinel && ConfigurationKey.AreSame(name, Sentinels) && !IsSet(name));
+        inherited.Keys.Where(name => !Options.UsesSentinel && ConfigurationKey.AreSame(name, UsualVariables.Sentinels) && !env.Names(name));
 
     /// <summary>Returns the variables to set, and null for those to remove.</summary>
     public Dictionary<string, string?> GetValues()
     {
         var values = Removed.ToDictionary(name => name, string? (_) => null);
+        foreach (var sibling in replacements.Siblings)
+        {
+            Set(ConfigurationKey.ToVariable(sibling.Key), sibling.GetValue(address), other => ConfigurationKey.AreSame(sibling.Key, other));
+        }
         foreach (var (name, template) in templates)
         {
-            var value = address.Fill(template, FindOptionsToKeep(name, template));
-            var replaced = inherited.Keys.Concat(values.Keys).Append(name).Where(other => Replaces(new(name, template), other)).ToList();
-            replaced.ForEach(spelling => values[spelling] = value);
+            Set(name, address.Fill(template, FindOptionsToKeep(name, template)), other => Replaces(new(name, template), other));
         }
         return values;
+
+        void Set(string name, string value, Func<string, bool> isSpelling) =>
+            inherited.Keys.Concat(values.Keys).Append(name).Where(isSpelling).ToList().ForEach(spelling => values[spelling] = value);
     }
 
-    /// <summary>Returns a line for each variable, and an indented one for what became of the user's options. None has a secret.</summary>
+    /// <summary>Returns a line for each variable, and indented ones for what became of the user's value. None has a secret.</summary>
     public IEnumerable<string> Describe()
     {
         var winners = templates.Where((template, index) => !templates.Skip(index + 1).Any(later => Replaces(later, template.Key)));
-        var lines = winners.SelectMany(template => Describe(template.Key, template.Value));
-        var removed = Removed.Select(name => $"{name} is removed, because the test runs without --sentinel");
-        return lines.Concat(removed).Select(OutputTail.ToPlainText);
+        string[] lines =
+        [
+            .. winners.SelectMany(template => Describe(template.Key, template.Value)),
+            .. replacements.Siblings.Select(Describe),
+            .. Removed.Select(name => $"{name} is removed, because the test runs without --sentinel"),
+            .. env.KeptNames.Select(name => $"{name} is left as it is by --env"),
+            .. Options.Allowed.Select(server => $"Connections to port {server.Port} of {server.Host} are allowed by --allow"),
+        ];
+        return lines.Select(OutputTail.ToPlainText);
     }
-
-    /// <summary>Returns the <c>--env</c> for each setting that looks like an address of Redis, and that the test leaves as it is.</summary>
-    public IEnumerable<string> SuggestOptions() =>
-        own.FindAddresses().Where(found => !IsSet(found.Name) && !ConfigurationKey.AreSame(found.Name, Sentinels))
-            .Select(found => $"--env '{found.Name}={found.Placeholder}'");
 
     /// <summary>An address replaces every spelling of its key, and any other value only the variable of its own name.</summary>
     private static bool Replaces(KeyValuePair<string, string> template, string name) =>
         TestAddress.HasPlaceholder(template.Value) ? ConfigurationKey.AreSame(template.Key, name) : template.Key == name;
 
-    private bool IsSet(string name) => templates.Exists(template => ConfigurationKey.AreSame(template.Key, name));
-
-    private IEnumerable<KeyValuePair<string, string>> GetDefaults()
+    /// <summary>Returns what a launch profile finds in a variable, without the options that the test keeps.</summary>
+    private string? FindVariable(string name)
     {
-        yield return new("REDIS_URL", TestAddress.UrlPlaceholder);
-        yield return new("REDIS_HOST", "{host}");
-        yield return new("REDIS_PORT", "{port}");
-        yield return new("REDIS_URLS", TestAddress.UrlsPlaceholder);
-        yield return new("ConnectionStrings__redis", TestAddress.AddressPlaceholder);
-        if (Options.UsesSentinel)
+        var given = UsualVariables.GetTemplates(Options).Where(template => !env.Keeps(template.Key)).Concat(env.Templates);
+        if (given.LastOrDefault(template => template.Key == name).Value is { } value)
         {
-            yield return new(Sentinels, TestAddress.EndpointsPlaceholder);
+            return address.Fill(value, []);
         }
+        return inherited.TryGetValue(name, out var inheritedValue) ? inheritedValue : null;
     }
 
     private List<ClientOption> FindOwnOptions(string name, string template)
     {
         var value = own.Find(name)?.Value ?? "";
-        return ClientOption.Parse(template == TestAddress.UrlsPlaceholder ? value.Split(',')[0] : value);
+        return ClientOption.ParseEffective(template == TestAddress.UrlsPlaceholder ? value.Split(',')[0] : value);
     }
 
     /// <summary>A value with more than a placeholder has all the options that the user wants.</summary>
     private List<ClientOption> FindOptionsToKeep(string name, string template) =>
         TestAddress.IsPlaceholder(template) ? FindOwnOptions(name, template) : [];
+
+    private string Describe(SiblingKey sibling)
+    {
+        var name = ConfigurationKey.ToVariable(sibling.Key);
+        return sibling.GetValue(address.WithoutPassword()) is [_, ..] value
+            ? $"{name}={value}"
+            : $"{name} is empty, because your value is for your own Redis";
+    }
 
     private IEnumerable<string> Describe(string name, string template)
     {
@@ -114,9 +136,13 @@ internal sealed class CommandEnvironment
         {
             yield return $"  From {own.Find(name)?.Source}, the test {string.Join(", and ", clauses)}.";
         }
-        if (settings.LastOrDefault(setting => setting.Sets(name)) is { } winner)
+        else if (own.Find(name) is { Source: var source })
         {
-            yield return $"  {Overrides.DescribeSource(winner, launch.Profile)} sets its own value, which wins.";
+            yield return $"  It replaces the value from {source}.";
+        }
+        if (overrides.DescribeWinner(name) is { } winner)
+        {
+            yield return $"  {winner}";
         }
     }
 

@@ -8,11 +8,22 @@ internal sealed record DotnetRun(string[] Options, string[] Arguments, string Wo
     /// <summary>The folder of the project or the file, which becomes the application's content root.</summary>
     public string Folder => Directory.Exists(Target) ? Target : Path.GetDirectoryName(Target)!;
 
-    /// <summary>The name of the project or the file; null if the folder has no project.</summary>
-    public string? Name =>
-        Path.GetFileNameWithoutExtension(Directory.Exists(Target) ? Directory.EnumerateFiles(Target, "*.*proj").FirstOrDefault() : Target);
+    /// <summary>The project file or the code file; null if there is none.</summary>
+    public string? Project => File.Exists(Target) ? Target : FindProject(Target);
 
-    private string Target => Path.GetFullPath(GetOption("--project", "--file") ?? Array.Find(Options, IsCodeFile) ?? ".", WorkingFolder);
+    /// <summary>The name of the project or the file; null if the folder has no project.</summary>
+    public string? Name => Path.GetFileNameWithoutExtension(Directory.Exists(Target) ? Project : Target);
+
+    private string Target => Path.GetFullPath(ProjectOption ?? Array.Find(Options, IsCodeFile) ?? ".", WorkingFolder);
+
+    /// <summary>With = in its value, -p sets a property. Without, it names the project.</summary>
+    private string? ProjectOption => GetValues("--project", "--file")
+        .Concat(GetValues("-p").Where(value => !value.Contains('=', StringComparison.Ordinal))).FirstOrDefault();
+
+    public static string? FindProject(string folder) =>
+        Directory.Exists(folder) ? Directory.EnumerateFiles(folder, "*.*proj").Order(StringComparer.Ordinal).FirstOrDefault() : null;
+
+    public static bool IsCodeFile(string word) => word.EndsWith(".cs", StringComparison.OrdinalIgnoreCase);
 
     /// <returns>Null if the words are another command.</returns>
     public static DotnetRun? Parse(string[] words, string workingFolder)
@@ -34,22 +45,19 @@ internal sealed record DotnetRun(string[] Options, string[] Arguments, string Wo
         {
             return null;
         }
-        return LaunchProfile.Read(file, GetOption("--launch-profile", "-lp"));
+        return LaunchProfile.Read(file, GetValues("--launch-profile", "-lp").FirstOrDefault());
     }
 
-    private static bool IsCodeFile(string word) => word.EndsWith(".cs", StringComparison.OrdinalIgnoreCase);
-
     /// <summary>The SDK takes an option's value from the next word, or from behind = or a colon.</summary>
-    private string? GetOption(params string[] names)
+    private IEnumerable<string> GetValues(params string[] names)
     {
         foreach (var (index, word) in Options.Index())
         {
             var parts = word.Split(['=', ':'], 2);
             if (names.Contains(parts[0]))
             {
-                return parts is [_, var value] ? value : Options.ElementAtOrDefault(index + 1);
+                yield return parts is [_, var value] ? value : Options.ElementAtOrDefault(index + 1) ?? "";
             }
         }
-        return null;
     }
 }

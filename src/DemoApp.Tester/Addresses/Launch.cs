@@ -16,6 +16,7 @@ internal sealed partial class Launch
     {
         var script = ShellWords.FindScript(start);
         isScript = script is not null;
+        UsesSh = isScript && Path.GetFileName(start.FileName) is "sh" or "dash";
         workingFolder = Path.GetFullPath(start.WorkingDirectory, Environment.CurrentDirectory);
         List<string[]> commands = script is null ? [[start.FileName, .. start.ArgumentList]] : ShellWords.SplitCommands(script);
         commands.ForEach(Add);
@@ -26,6 +27,12 @@ internal sealed partial class Launch
 
     /// <summary>The application's name; null without <c>dotnet run</c>.</summary>
     public string? Name => run?.Name;
+
+    /// <summary>The project file or the code file. Without <c>dotnet run</c>, a project in the working folder counts.</summary>
+    public string? Project => run is null ? DotnetRun.FindProject(workingFolder) : run.Project;
+
+    /// <summary>Whether the command runs in sh, which on Debian passes on only the variables that have a shell's names.</summary>
+    public bool UsesSh { get; }
 
     public LaunchProfile? Profile { get; private set; }
 

@@ -1,33 +1,52 @@
 using System.Net;
+using System.Text.RegularExpressions;
 using DemoApp.Common;
 
 namespace DemoApp.Tester.Addresses;
 
-/// <summary>The rules for a setting that wins over one of the test's address variables.</summary>
-internal static class Overrides
+/// <summary>The rules for a command that would keep one of the test's address variables from its application.</summary>
+/// <param name="settings">What wins over those variables.</param>
+internal sealed partial class Overrides(Launch launch, IReadOnlyList<Setting> settings, TestAddress address)
 {
-    private const string Host = "REDIS_HOST", Port = "REDIS_PORT";
-
-    /// <exception cref="AppTestException">The setting would lead the application away from the test's Redis.</exception>
-    public static void Check(Setting setting, string variable, AppTestOptions options, LaunchProfile? profile)
+    /// <param name="template">What the test gives that variable.</param>
+    /// <exception cref="AppTestException">The application would be led away from the test's Redis.</exception>
+    public void Check(string variable, string template)
     {
-        // What another program makes of half an address is unknown. For example, a container may reach the test by a port of its own.
-        var isUnknown = setting.IsComputed || (setting.Source == SettingSource.Command && variable is Host or Port);
-        if (isUnknown || LeadsToTest(setting.Value, variable, options))
+        var winners = settings.Where(setting => setting.Sets(variable));
+        if (winners.FirstOrDefault(setting => !IsUnknown(setting, template) && !LeadsToTest(setting.Value, template)) is { } refused)
         {
-            return;
+            var problem = $"{DescribeSource(refused)} sets {refused.Name}, which would replace the address of the test's Redis.";
+            var keep = UsualVariables.Has(variable) ? "" : $" To leave it as it is, add --env {variable}.";
+            throw new AppTestException($"{problem}\n{GetRemedy(refused, variable)}{keep}");
         }
-        var problem = $"{DescribeSource(setting, profile)} sets {setting.Name}, which would replace the address of the test's Redis.";
-        throw new AppTestException($"{problem}\n{GetRemedy(setting, variable)}");
     }
 
-    /// <summary>Begins a sentence.</summary>
-    public static string DescribeSource(Setting setting, LaunchProfile? profile) => setting.Source switch
+    /// <exception cref="AppTestException">The variable would not reach the application, which would then read the user's value.</exception>
+    public void CheckName(string variable, string template)
     {
-        SettingSource.LaunchProfile when profile is not null => $"The profile '{profile.Name}' in {SettingsFile.GetName(profile.File)}",
-        SettingSource.EnvOption => "--env",
-        _ => "The command",
-    };
+        if (launch.UsesSh && !ShellName().IsMatch(variable) && DescribeWinner(variable) is null)
+        {
+            var source = template switch
+            {
+                TestAddress.HostPlaceholder => "REDIS_HOST",
+                TestAddress.PortPlaceholder => "REDIS_PORT",
+                TestAddress.UrlPlaceholder => "REDIS_URL",
+                _ => "ConnectionStrings__redis",
+            };
+            throw new AppTestException(
+                $"A worker, a check or sh -c cannot get the test's address in {variable}, because sh drops a variable with such a name.\n"
+                + $"Inside that command, put env {variable}=${source} before the program. To leave it as it is, add --env {variable}.");
+        }
+    }
+
+    /// <returns>Null unless a setting wins over the variable.</returns>
+    public string? DescribeWinner(string variable) => settings.LastOrDefault(setting => setting.Sets(variable)) is { } winner
+        ? $"{DescribeSource(winner)} sets its own value, which wins."
+        : null;
+
+    /// <summary>What another program makes of half an address is unknown. A container may reach the test by a port of its own.</summary>
+    private static bool IsUnknown(Setting setting, string template) => setting.IsComputed
+        || (setting.Source == SettingSource.Command && template is TestAddress.HostPlaceholder or TestAddress.PortPlaceholder);
 
     private static string GetRemedy(Setting setting, string variable) => setting.Source switch
     {
@@ -36,31 +55,46 @@ internal static class Overrides
             + "Or give dotnet run a --launch-profile without it.",
         SettingSource.EnvOption =>
             "Write {url}, {address}, {host} or {port} for the test's Redis. To test on your own server, use --redis.",
+        _ when !UsualVariables.Has(variable) =>
+            "Let a shell fill in the test's address, as in sh -c 'PROGRAM --cache $REDIS_URL', or set a variable with --env 'NAME={url}'.",
         _ => $"Leave that out, because the test sets {variable} itself. For options, use --env, as in "
             + "--env 'ConnectionStrings__redis={address},asyncTimeout=400' or --env 'REDIS_URL={url}?socket_timeout=1'.",
     };
 
-    /// <summary>A fixed address is the test's if <c>--port</c> has put the test there. Of a list, the first one counts.</summary>
-    private static bool LeadsToTest(string value, string variable, AppTestOptions options)
+    /// <summary>Begins a sentence.</summary>
+    private string DescribeSource(Setting setting) => setting.Source switch
     {
-        if (variable is Port)
+        SettingSource.LaunchProfile when launch.Profile is { } profile =>
+            $"The profile '{profile.Name}' in {SettingsFile.GetName(profile.File)}",
+        SettingSource.EnvOption => "--env",
+        _ => "The command",
+    };
+
+    /// <summary>Of a list, the first address counts.</summary>
+    private bool LeadsToTest(string value, string template)
+    {
+        if (template == TestAddress.PortPlaceholder)
         {
-            return value == $"{options.Port}";
+            return int.TryParse(value, out var port) && address.AllPorts.Contains(port);
         }
         if (RedisUrl.Parse(value.Split(',', '?')[0], out _) is not { } url)
         {
             return false;
         }
-        return IsThisMachine(url.Host, options) && (variable is Host || url.Port == options.Port);
+        return IsThisMachine(url.Host) && (template == TestAddress.HostPlaceholder || address.AllPorts.Contains(url.Port));
     }
 
     /// <summary>A container has another name for this machine.</summary>
-    private static bool IsThisMachine(string host, AppTestOptions options)
+    private bool IsThisMachine(string host)
     {
-        if (host is "localhost" or "host.docker.internal" or "host.containers.internal" || options.Listen.Equals(IPAddress.Any))
+        var listen = address.Options.Listen;
+        if (host is "localhost" or "host.docker.internal" or "host.containers.internal" || listen.Equals(IPAddress.Any))
         {
             return true;
         }
-        return IPAddress.TryParse(host, out var address) && address.Equals(options.Listen);
+        return IPAddress.TryParse(host, out var parsed) && parsed.Equals(listen);
     }
+
+    [GeneratedRegex(@"\A[A-Za-z_][A-Za-z0-9_]*\z")]
+    private static partial Regex ShellName();
 }

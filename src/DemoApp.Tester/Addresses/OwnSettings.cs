@@ -1,11 +1,13 @@
 using System.Text;
-using System.Text.RegularExpressions;
 using Microsoft.Extensions.Configuration;
 
 namespace DemoApp.Tester.Addresses;
 
-/// <summary>The configuration that the application would have without the test, as far as the test can see it.</summary>
-internal sealed partial class OwnSettings
+/// <summary>
+/// The configuration that the application would have without the test, as far as the test can see it. Its sources have the order of
+/// ASP.NET Core's default builder.
+/// </summary>
+internal sealed class OwnSettings
 {
     private readonly Dictionary<string, (string Value, string Source)> byKey = new(StringComparer.OrdinalIgnoreCase);
 
@@ -14,36 +16,26 @@ internal sealed partial class OwnSettings
     public OwnSettings(Launch launch, IEnumerable<Setting> settings, IDictionary<string, string?> inherited)
     {
         var variables = inherited.OrderBy(variable => variable.Key, StringComparer.Ordinal).ToList();
+        var environment = FindEnvironment(settings, inherited);
         variables.FindAll(variable => ConfigurationKey.HasHostPrefix(variable.Key)).ForEach(AddVariable);
-        foreach (var file in GetFiles(launch, FindEnvironment(settings, inherited)).Where(File.Exists))
+        foreach (var file in GetFiles(launch, environment))
         {
-            foreach (var (key, value) in SettingsFile.Read(file, ParseJson).AsEnumerable())
-            {
-                Add(key, value, SettingsFile.GetName(file));
-            }
+            AddFile(file, SettingsFile.GetName(file));
+        }
+        if (environment.Equals("Development", StringComparison.OrdinalIgnoreCase) && launch.Project is { } project)
+        {
+            AddFile(UserSecrets.FindFile(project), "your user secrets");
         }
         variables.FindAll(variable => !ConfigurationKey.HasHostPrefix(variable.Key)).ForEach(AddVariable);
+        Values = byKey.ToDictionary(setting => setting.Key, setting => setting.Value.Value, byKey.Comparer);
     }
+
+    /// <summary>By configuration key, ignoring case.</summary>
+    public IReadOnlyDictionary<string, string> Values { get; }
 
     /// <summary>Returns the value that a variable of this name would replace, and where it is set.</summary>
     public (string Value, string Source)? Find(string variable) =>
         byKey.TryGetValue(ConfigurationKey.FromVariable(variable), out var found) ? found : null;
-
-    /// <summary>Returns each setting that looks like an address of Redis, as the variable and the placeholder that replace it.</summary>
-    public IEnumerable<(string Name, string Placeholder)> FindAddresses()
-    {
-        foreach (var (key, (value, _)) in byKey.OrderBy(setting => setting.Key, StringComparer.Ordinal))
-        {
-            if (Url().IsMatch(value))
-            {
-                yield return (ConfigurationKey.ToVariable(key), TestAddress.UrlPlaceholder);
-            }
-            else if (AddressKey().IsMatch(key) && ConnectionString().IsMatch(value))
-            {
-                yield return (ConfigurationKey.ToVariable(key), TestAddress.AddressPlaceholder);
-            }
-        }
-    }
 
     private static string FindEnvironment(IEnumerable<Setting> settings, IDictionary<string, string?> inherited)
     {
@@ -64,6 +56,18 @@ internal sealed partial class OwnSettings
     private static IConfiguration ParseJson(string text) =>
         new ConfigurationBuilder().AddJsonStream(new MemoryStream(Encoding.UTF8.GetBytes(text))).Build();
 
+    private void AddFile(string? file, string source)
+    {
+        if (!File.Exists(file))
+        {
+            return;
+        }
+        foreach (var (key, value) in SettingsFile.Read(file, ParseJson).AsEnumerable())
+        {
+            Add(key, value, source);
+        }
+    }
+
     private void AddVariable(KeyValuePair<string, string?> variable) =>
         Add(ConfigurationKey.FromVariable(variable.Key), variable.Value, $"your {variable.Key}");
 
@@ -74,14 +78,4 @@ internal sealed partial class OwnSettings
             byKey[key] = (value, source);
         }
     }
-
-    [GeneratedRegex("^(redis|valkey)s?://", RegexOptions.IgnoreCase)]
-    private static partial Regex Url();
-
-    [GeneratedRegex("^ConnectionStrings:|(redis|valkey|cache)(?!.*host$)", RegexOptions.IgnoreCase)]
-    private static partial Regex AddressKey();
-
-    /// <summary>A SQL database's connection string begins with an option, and this one with a host.</summary>
-    [GeneratedRegex(@"^(localhost$|[\w.-]+(:\d+$|(:\d+)?,\s*\w+=))")]
-    private static partial Regex ConnectionString();
 }

@@ -1,8 +1,9 @@
 using System.Text.Json;
+using System.Xml;
 
 namespace DemoApp.Tester.Addresses;
 
-/// <summary>Reads one of the application's JSON files.</summary>
+/// <summary>Reads one of the application's files.</summary>
 internal static class SettingsFile
 {
     private const int MaxMegabytes = 16;
@@ -24,6 +25,10 @@ internal static class SettingsFile
         catch (JsonException e)
         {
             throw Refuse($"line {e.LineNumber + 1} is no valid JSON");
+        }
+        catch (XmlException e)
+        {
+            throw Refuse($"line {Math.Max(e.LineNumber, 1)} is no valid XML");
         }
         catch (FormatException)
         {

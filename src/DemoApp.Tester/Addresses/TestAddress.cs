@@ -9,9 +9,13 @@ internal sealed partial record TestAddress(AppTestOptions Options, string Host, 
 {
     public const string UrlPlaceholder = "{url}", UrlsPlaceholder = "{urls}";
     public const string AddressPlaceholder = "{address}", EndpointsPlaceholder = "{endpoints}";
+    public const string HostPlaceholder = "{host}", PortPlaceholder = "{port}";
 
     /// <summary>Has the credentials and the database.</summary>
     public RedisUrl Server => Options.Redis ?? new(Host, Ports[0], Password: Options.Password);
+
+    /// <summary>A worker has its own port, and also reaches the test at <c>--port</c>.</summary>
+    public IEnumerable<int> AllPorts => Options.Port is { } port ? Ports.Append(port) : Ports;
 
     private string Endpoints => string.Join(',', Ports.Select(port => $"{Host}:{port}"));
 

@@ -72,6 +72,10 @@ internal static class ProcessFamily
             includesOrphans && OperatingSystem.IsLinux() && process.Parent == Environment.ProcessId && !IsKnown(process.Id);
     }
 
+    /// <summary>Returns the ids of all processes on Linux.</summary>
+    public static IEnumerable<int> ListIds() => Directory.EnumerateDirectories("/proc").Select(folder => Path.GetFileName(folder))
+        .Where(name => name.All(char.IsAsciiDigit)).Select(name => int.Parse(name, CultureInfo.InvariantCulture));
+
     private static bool IsKnown(int id)
     {
         lock (StartGate)
@@ -83,7 +87,7 @@ internal static class ProcessFamily
     private static List<Entry> ReadProc()
     {
         List<Entry> entries = [];
-        foreach (var id in Directory.EnumerateDirectories("/proc").Select(Path.GetFileName).Where(name => name!.All(char.IsAsciiDigit)))
+        foreach (var id in ListIds())
         {
             try
             {

@@ -14,11 +14,18 @@ internal sealed class FirstRequests(IEnumerable<string> urls, Func<string, Task<
     /// <summary>A URL waits this long for the response of the one before it, which may set a cookie that it needs.</summary>
     private static readonly TimeSpan TurnTimeout = TimeSpan.FromSeconds(5);
 
+    /// <summary>A service that refuses the request itself for this long is not still starting.</summary>
+    private static readonly TimeSpan RefusalTimeout = TimeSpan.FromSeconds(5);
+
     private readonly List<UrlState> states = [.. urls.Select(url => new UrlState(url))];
+
+    /// <summary>The last response of each URL that has had one.</summary>
+    public IEnumerable<RequestSample> Responses => states.Select(state => state.Last).OfType<RequestSample>();
 
     /// <summary>Sends the requests that are due.</summary>
     /// <param name="hasConnected">Whether anything has connected to the test's Redis.</param>
     /// <returns>Why the first URL that has not served does not; null once all have.</returns>
+    /// <exception cref="AppTestException">That URL keeps refusing the form of the request.</exception>
     public string? Poll(bool hasConnected)
     {
         foreach (var state in states)
@@ -33,7 +40,13 @@ internal sealed class FirstRequests(IEnumerable<string> urls, Func<string, Task<
                 break;
             }
         }
-        return states.Select(state => state.Problem).FirstOrDefault(problem => problem is not null);
+        var first = states.Find(state => state.Problem is not null);
+        if (first?.Last?.EndedAt - first?.RefusedSince >= RefusalTimeout)
+        {
+            throw new AppTestException(
+                $"{first!.Problem}\nIt refuses the request itself. Check --method, --header and --data. The test speaks HTTP/1.1.");
+        }
+        return first?.Problem;
     }
 
     private sealed class UrlState(string url)
@@ -51,10 +64,14 @@ internal sealed class FirstRequests(IEnumerable<string> urls, Func<string, Task<
 
         public TimeSpan DueAt { get; private set; }
 
+        /// <summary>Since when each response has refused the request's form; null if the last one did not.</summary>
+        public TimeSpan? RefusedSince { get; private set; }
+
         public string? Problem => Last switch
         {
             null => $"{url} did not respond.",
             { Succeeded: true } => null,
+            { Status: { } status, ErrorText: { } text } => $"{url} answers {status}: \"{text}\"",
             { Status: { } status } => $"{url} answers {status}.",
             _ => $"{url} did not respond: {Last.NetworkError}.",
         };
@@ -66,6 +83,7 @@ internal sealed class FirstRequests(IEnumerable<string> urls, Func<string, Task<
                 return;
             }
             (Pending, Last) = (null, response);
+            RefusedSince = response.Status is 400 or 405 or 415 or 426 or 505 ? RefusedSince ?? response.EndedAt : null;
             if (!response.FailedToConnect)
             {
                 // The exponent has a limit, because the quick repeats after a connection count too.

@@ -46,7 +46,8 @@ internal sealed class RequestLoad(RequestTemplate template, WireLog log, TimePro
     }
 
     /// <summary>Sends one request, which <see cref="Read"/> does not return.</summary>
-    public Task<RequestSample> ProbeAsync(string url, CancellationToken ct) => SendAsync(new(url, template.NextNumber(), log.Now), ct);
+    public Task<RequestSample> ProbeAsync(string url, CancellationToken ct) =>
+        SendAsync(new(url, template.NextNumber(), log.Now), isProbe: true, ct);
 
     /// <summary>Returns the requests that had not ended by then, in the order in which they started.</summary>
     public IReadOnlyList<RequestSample> Read(TimeSpan since) =>
@@ -70,12 +71,12 @@ internal sealed class RequestLoad(RequestTemplate template, WireLog log, TimePro
                 continue;
             }
             var sample = new RequestSample(template.Urls[sent.Count % template.Urls.Count], template.NextNumber(), log.Now);
-            sent.Enqueue((sample, SendAsync(sample, ct)));
+            sent.Enqueue((sample, SendAsync(sample, isProbe: false, ct)));
         }
         await Task.WhenAll(sent.Select(request => request.Ended));
     }
 
-    private async Task<RequestSample> SendAsync(RequestSample sample, CancellationToken ct)
+    private async Task<RequestSample> SendAsync(RequestSample sample, bool isProbe, CancellationToken ct)
     {
         // HttpClient would reuse a connection that an HTTP/1.0 server is about to close, and does not retry a POST.
         using var ownClient = isHttp10 ? CreateClient() : null;
@@ -85,7 +86,8 @@ internal sealed class RequestLoad(RequestTemplate template, WireLog log, TimePro
             using var request = template.Create(sample.Url, sample.Number);
             using var response = await client.SendAsync(request, ct);
             isHttp10 |= response.Version == HttpVersion.Version10;
-            return sample with { EndedAt = log.Now, Status = (int)response.StatusCode };
+            sample = sample with { EndedAt = log.Now, Status = (int)response.StatusCode };
+            return isProbe ? await ResponseDetails.AddAsync(sample, response, ct) : sample;
         }
         catch (HttpRequestException e)
         {

@@ -11,6 +11,12 @@ internal sealed record RequestSample(string Url, long Number, TimeSpan StartedAt
     /// <summary>Null unless it got a response.</summary>
     public int? Status { get; init; }
 
+    /// <summary>Where a redirect leads, without a query, which may have a secret. Only a probe has it.</summary>
+    public string? Location { get; init; }
+
+    /// <summary>The first line of an error's response, unless that is a page. Only a probe has it.</summary>
+    public string? ErrorText { get; init; }
+
     /// <summary>Why it ended without a response.</summary>
     public string? NetworkError { get; init; }
 

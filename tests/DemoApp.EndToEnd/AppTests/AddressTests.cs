@@ -7,17 +7,25 @@ namespace DemoApp.EndToEnd.AppTests;
 /// <summary>Which Redis the commands of <c>demoapp test</c> use, and with which options.</summary>
 public sealed class AddressTests : IDisposable
 {
-    /// <summary>It counts the requests to each path in the Redis at CACHE_URL.</summary>
+    /// <summary>It counts the requests to each path in every Redis that its arguments name, by a variable or as it is.</summary>
     private const string Service = """
-        import os, http.server, redis
-        cache = redis.Redis.from_url(os.environ["CACHE_URL"])
+        import os, sys, http.server, redis
+        clients = [redis.Redis.from_url(os.environ.get(name, "redis://" + name), socket_timeout=1) for name in sys.argv[1:]]
         class Page(http.server.BaseHTTPRequestHandler):
             def do_GET(self):
-                cache.incr(self.path)
-                self.send_response(200)
+                try:
+                    for client in clients:
+                        client.incr(self.path)
+                    self.send_response(200)
+                except redis.RedisError:
+                    self.send_response(503)
                 self.end_headers()
         http.server.HTTPServer(("127.0.0.1", int(os.environ["PORT"])), Page).serve_forever()
         """;
+
+    private const string Python = "/usr/bin/python3";
+
+    private static readonly string[] OneScenario = ["--scenario", "node-failure", "--back-within", "60s", "--max-wait", "60s"];
 
     private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory("demoapp-address-");
     private readonly AppTestCommand test = new();
@@ -25,20 +33,86 @@ public sealed class AddressTests : IDisposable
     public void Dispose() => folder.Delete(true);
 
     [Fact]
-    public async Task Service_OnItsUsersRedis_GetsOneRequestForEachUrl_AndIsToldItsVariable()
+    public async Task Service_WithAnAddressInItsCode_IsStoppedAfterOneRequest()
     {
-        await Tool.RequireAsync("/usr/bin/python3", "-c", "import redis");
-        using var own = new PlainRedis();
-        await own.StartAsync();
-        test.Environment["CACHE_URL"] = $"redis://{own.Address}";
+        using var own = await StartOwnRedisAsync();
 
         var answer = await test.RunAsync(
-            "--url", test.Url, "--url", $"{test.Url}/items", "--learn", "1s", "--", "/usr/bin/python3", "-c", Service);
+            "--url", test.Url, "--url", $"{test.Url}/items", "--", Python, "-c", Service, "REDIS_URL", own.Address);
 
         Assert.True(answer.ExitCode == 2, answer.Output + answer.Error);
-        Assert.Matches("(?s)without the test's Redis.*No connection came.*--env 'CACHE_URL={url}'", answer.Error);
-        Assert.Contains("stop and add --env 'CACHE_URL={url}'", answer.Output, StringComparison.Ordinal);
-        Assert.Equal("1\n1\n", (await own.CallAsync("MGET", "/cart", "/cart/items")).Output);
+        Assert.Matches($"(?s)is connected to {own.Address}, .*--allow {own.Address}", answer.Error);
+        Assert.Equal("1\n\n", (await own.CallAsync("MGET", "/cart", "/cart/items")).Output);
+    }
+
+    [Fact]
+    public async Task Worker_WhoseChildConnectsDuringAFault_StopsTheTest()
+    {
+        using var own = await StartOwnRedisAsync();
+        var fault = PathOf("fault");
+        var worker = $"until [ -e {fault} ]; do redis-cli -p $REDIS_PORT LPOP jobs; sleep 0.1; done; "
+            + $"(redis-cli -u redis://{own.Address} BLPOP jobs 0 &); sleep 600";
+
+        var answer = await test.RunAsync([.. OneScenario, "--check-during", $"touch {fault}; sleep 600", "--worker", worker]);
+
+        Assert.True(answer.ExitCode == 2, answer.Output + answer.Error);
+        Assert.Contains($"is connected to {own.Address}", answer.Error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("CACHE_URL", "--name", "shop", "It replaces the value from your CACHE_URL.", "0")]
+    [InlineData("CACHE_URL", "--env", "CACHE_URL", "CACHE_URL is left as it is by --env", "1")]
+    [InlineData("OWN", "--allow", "OWN", "of 127.0.0.1 are allowed by --allow", "1")]
+    public async Task SecondRedis_IsUsedOnlyIfTheUserSaysSo_AndEachReportTells(
+        string second, string option, string value, string line, string ownKeys)
+    {
+        using var own = await StartOwnRedisAsync();
+        test.Environment["CACHE_URL"] = $"redis://{own.Address}";
+        string[] files = [PathOf("junit.xml"), PathOf("report.html")];
+        string[] arguments =
+        [
+            .. OneScenario, "--junit", files[0], "--report", files[1], "--url", test.Url, option, value,
+            "--", Python, "-c", Service, "REDIS_URL", second,
+        ];
+
+        var answer = await test.RunAsync([.. arguments.Select(word => word == "OWN" ? own.Address : word)]);
+
+        Assert.True(answer.ExitCode == 0, answer.Output + answer.Error);
+        Assert.Equal(ownKeys, (await own.CallAsync("DBSIZE")).Output.Trim());
+        Assert.All(files.Select(File.ReadAllText).Append(answer.Output), text => Assert.Contains(line, text, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task DoubtfulSetting_StopsTheTestBeforeAnythingStarts()
+    {
+        test.Environment["ConnectionStrings__jobs"] = $"127.0.0.1:{FreePort.Next()}";
+
+        var answer = await test.RunAsync("--worker", $"touch {PathOf("worker")}", "--", "touch", PathOf("command"));
+
+        Assert.Equal((2, 0), (answer.ExitCode, folder.GetFiles().Length));
+        Assert.Matches("--env 'ConnectionStrings__jobs={address}'.*--env ConnectionStrings__jobs", answer.Error);
+    }
+
+    [Theory]
+    [InlineData("development", "", "From your user secrets, the test keeps keepAlive, and drops password.", 2)]
+    [InlineData("Development", "mine,keepAlive=3", "From your ConnectionStrings__redis, the test keeps keepAlive.", 3)]
+    [InlineData("Production", "", "appsettings.json, the test keeps keepAlive.", 1)]
+    public async Task UserSecrets_InDevelopment_ComeBetweenTheFilesAndTheVariables(
+        string environment, string variable, string line, int keepAlive)
+    {
+        var secrets = folder.CreateSubdirectory("Microsoft/UserSecrets/shop").FullName;
+        Write("Shop.csproj", "<Project><PropertyGroup><UserSecretsId>shop</UserSecretsId></PropertyGroup></Project>");
+        Write("appsettings.json", """{ "ConnectionStrings": { "redis": "mine,keepAlive=1" } }""");
+        Write($"{secrets}/secrets.json", """{ "ConnectionStrings:redis": "mine,password=s3cret,keepAlive=2" }""");
+        (test.Environment["APPDATA"], test.Environment["DOTNET_ENVIRONMENT"]) = (folder.FullName, environment);
+        test.Environment[variable == "" ? "UNUSED" : "ConnectionStrings__redis"] = variable;
+
+        var answer = await test.RunAsync("--", "sh", "-c", $"cd {folder.FullName}; echo $ConnectionStrings__redis >seen");
+
+        Assert.Matches($@"^127\.0\.0\.1:\d+,keepAlive={keepAlive}$", File.ReadAllText(PathOf("seen")));
+        Assert.Contains(line, answer.Output, StringComparison.Ordinal);
+
+        void Write(string file, string text) => File.WriteAllText(PathOf(file), text);
     }
 
     [Fact]
@@ -85,6 +159,14 @@ public sealed class AddressTests : IDisposable
         Assert.Equal((2, false), (answer.ExitCode, File.Exists(started)));
         Assert.Contains("The command sets --ConnectionStrings:Redis, which would replace", answer.Error, StringComparison.Ordinal);
         Assert.DoesNotContain("s3cret", answer.Output + answer.Error, StringComparison.Ordinal);
+    }
+
+    private static async Task<PlainRedis> StartOwnRedisAsync()
+    {
+        await Tool.RequireAsync(Python, "-c", "import redis");
+        var own = new PlainRedis();
+        await own.StartAsync();
+        return own;
     }
 
     private string PathOf(string name) => Path.Combine(folder.FullName, name);
