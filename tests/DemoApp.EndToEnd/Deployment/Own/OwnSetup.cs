@@ -39,7 +39,11 @@ internal static class OwnSetup
         IReadOnlyList<string> settings = [];
         var commandLine = new CommandLine(AppFolders.Find(Repository.Root), SettingCatalog.All)
         {
-            Demo = ReadAsync, Test = null!, Check = null!, Drill = null!, Board = null!,
+            Demo = ReadAsync,
+            Test = null!,
+            Check = null!,
+            Drill = null!,
+            Board = null!,
         };
         commandLine.RunAsync(args, Console.Out, Console.Error).GetAwaiter().GetResult();
         return settings;
