@@ -8,7 +8,7 @@ namespace DemoApp.Features.Room.Experiments;
 internal delegate Task ExperimentClient(int phone);
 
 /// <summary>
-/// The experiment's four clients. This file is embedded, and the stage shows each slide's regions, with the lines that end in "new"
+/// The experiment's clients. This file is embedded, and the stage shows each slide's regions, with the lines that end in "new"
 /// marked. Keep their lines short. A connect takes no cancellation token, so WaitAsync ends the wait for one.
 /// </summary>
 internal static class ExperimentClients
