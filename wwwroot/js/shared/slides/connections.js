@@ -1,7 +1,7 @@
 // @ts-check
 // Draws where the connections lead: from the phones, through the Service, to a silent and a serving database. The server counts and
 // words it. slides.css fits the drawing to its host, which needs a height.
-import { el } from "../dom.js";
+import { el, sentence } from "../dom.js";
 import { drawDots } from "./dots.js";
 
 /** @import { Experiment } from "../../../../tests/checks/types/api.js" */
@@ -40,7 +40,7 @@ export function drawConnections({ service, stuck, served, hedging, silent, servi
 
 /** @param {NonNullable<Connections["stuck"]>} group @param {Kind} kind @param {number} places */
 function drawPhones({ dots, text }, kind, places) {
-  return el("div.connections-phones", { "data-line": kind }, drawDots(dots, places), el("p", {}, text));
+  return el("div.connections-phones", { "data-line": kind }, drawDots(dots, places), el("p", {}, ...sentence(text)));
 }
 
 /** @param {NonNullable<Connections["silent"]>} database @param {"Silent" | "Serving"} tone */
