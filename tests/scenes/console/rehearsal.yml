@@ -2,9 +2,10 @@
 - main:
   - region "Guide":
     - group "The guide's text":
-      - heading "Break, act 2 of 6" [level=2]
-      - timer "Length of the talk": 0:02
-      - paragraph: Now I delete the database's pods.
+      - 'heading "Rehearsal: Break, act 2 of 6" [level=2]'
+      - paragraph:
+        - timer "Length of the talk": 0:03
+      - paragraph: This patch starts a cluster recovery, and the operator deletes every pod.
       - paragraph:
         - strong: No pod, no quorum, no database.
       - paragraph: "Its Service has no endpoint: 500."
@@ -22,7 +23,7 @@
     - button "Other failures…"
     - group:
       - button "Start over"
-    - paragraph: Break, act 2 of 6. No pod, no quorum, no database.
+    - paragraph: "Rehearsal: Break, act 2 of 6. No pod, no quorum, no database."
   - region "Live state":
     - tabpanel "Overview":
       - list:

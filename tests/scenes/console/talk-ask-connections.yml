@@ -6,7 +6,9 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Watch, slide 4 of 4" [level=2]
-      - timer "Length of the talk": 1:00
+      - paragraph:
+        - timer "Length of the talk": 1:16
+        - text: until 6:45
       - paragraph:
         - strong: Predict, on your phone.
       - paragraph: "Next, I put both databases behind one Service: the broken one, and the one that works."

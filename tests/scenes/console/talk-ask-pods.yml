@@ -6,7 +6,9 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Healthy, slide 1 of 1" [level=2]
-      - timer "Length of the talk": 0:00
+      - paragraph:
+        - timer "Length of the talk": 0:11
+        - text: until 2:00
       - paragraph:
         - strong: Predict, on your phone.
       - paragraph: I delete all database pods, and Kubernetes brings them back.

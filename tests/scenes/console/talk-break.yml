@@ -3,8 +3,10 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Break, act 2 of 6" [level=2]
-      - timer "Length of the talk": 0:03
-      - paragraph: Now I delete the database's pods.
+      - paragraph:
+        - timer "Length of the talk": 0:12
+        - text: until 3:15
+      - paragraph: This patch starts a cluster recovery, and the operator deletes every pod.
       - paragraph:
         - strong: No pod, no quorum, no database.
       - paragraph: "Its Service has no endpoint: 500."
@@ -28,7 +30,7 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 3 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveringFirstPod."
+        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 7 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveringFirstPod."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "Replication between demo-clustera and demo-clusterb: paused."
       - group "demo-clustera":
@@ -53,17 +55,17 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 RecoveringFirstPod Valid 61s":
+            - row "demo-clustera 3 7.22.0-28 RecoveringFirstPod Valid 117s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 0/2 Pending 0 3s":
+            - row "demo-clustera-0 0/2 Pending 0 6s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 40 s, then 500 for 3 s."
-        - listitem: "Database in demo-clustera: serving for 38 s, then down for 3 s."
+        - listitem: "Shop in demo-clustera: 200 for 1 min 11 s, then 500 for 7 s."
+        - listitem: "Database in demo-clustera: serving for 1 min 9 s, then down for 7 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -85,12 +87,12 @@
 #   demo-clustera
 #   Shop
 #   500 Error
-#   for 3 s
+#   for 7 s
 #   Service
 #   testdb
 #   no endpoint
 #   Database
-#   down for 3 s
+#   down for 7 s
 #   0 of 3 pods
 #   no quorum
 #   Redis cluster
@@ -117,6 +119,7 @@
 #   demo-clustera
 #   Shop
 #   200
+#   500
 #   Database
 #   serving
 #   −2:00

@@ -3,11 +3,13 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Fail over, act 4 of 6" [level=2]
-      - timer "Length of the talk": 1:12
+      - paragraph:
+        - timer "Length of the talk": 1:35
+        - text: until 7:30
       - paragraph:
         - strong: Another cluster has had the data all along.
       - paragraph:
-        - text: Calico puts the clusters' endpoints in
+        - text: This selector puts the clusters' endpoints in
         - strong: one federated Service
         - text: ", and the shop connects to that."
       - paragraph: Nobody restarted anything, and your cart is still there.
@@ -29,7 +31,7 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 200 OK via testdb-federated, served by the database in demo-clusterb. The Service has 2 endpoints. Database: silent, needs repair. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb-federated, served by the database in demo-clusterb. The Service has 2 endpoints. It still leads to the silent database. Database: silent, needs repair. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "Replication between demo-clustera and demo-clusterb: paused."
       - group "demo-clustera":
@@ -54,16 +56,16 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 2m10s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 3m19s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 72s":
-            - row "demo-clustera-1 2/2 Running 0 64s":
-            - row "demo-clustera-2 2/2 Running 0 63s":
+            - row "demo-clustera-0 2/2 Running 0 88s":
+            - row "demo-clustera-1 2/2 Running 0 61s":
+            - row "demo-clustera-2 2/2 Running 0 59s":
       - heading "testdb-federated endpoints" [level=3]
       - list:
         - listitem:
@@ -75,8 +77,8 @@
           - code: 10.244.1.2
           - text: Serving
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 40 s, then 500 for 13 s, then 504 for 53 s, then 200 for 6 s."
-        - listitem: "Database in demo-clustera: serving for 38 s, then down for 13 s, then silent for 59 s."
+        - listitem: "Shop in demo-clustera: 200 for 1 min 11 s, then 500 for 35 s, then 504 for 48 s, then 200 for 6 s."
+        - listitem: "Database in demo-clustera: serving for 1 min 9 s, then down for 35 s, then silent for 54 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -126,17 +128,18 @@
 #   replication
 #   paused
 #   failover
+#   still an endpoint
 # drawn:
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 13 s
-#   504 · 53 s
+#   500 · 35 s
+#   504 · 48 s
 #   200
 #   Database
 #   serving
-#   down
-#   silent · 59 s
+#   down · 35 s
+#   silent · 54 s
 #   −2:00
 #   −1:30
 #   −1:00

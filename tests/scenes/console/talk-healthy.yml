@@ -3,7 +3,9 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Healthy, act 1 of 6" [level=2]
-      - timer "Length of the talk": 0:00
+      - paragraph:
+        - timer "Length of the talk": 0:02
+        - text: until 1:00
       - paragraph: Scan the code, and put something in your cart.
       - paragraph:
         - text: The shop runs in 2 clusters, each with its own copy of a Redis database. The copies are

@@ -6,11 +6,17 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Fail over, slide 3 of 3" [level=2]
-      - timer "Length of the talk": 1:33
+      - paragraph:
+        - timer "Length of the talk": 2:08
+        - text: until 10:00
       - paragraph:
         - text: I add
-        - strong: "one more line: hedging"
-        - text: . After a short silence, the request also goes over another connection, and the first reply wins.
+        - strong: hedging
+        - text: ": after a short silence, the request is sent again, and the first reply wins."
+      - paragraph:
+        - text: Each attempt takes
+        - strong: the next connection
+        - text: . Over the same one, it would only wait again.
       - paragraph:
         - text: Everybody gets a reply.
         - strong: That is how the shop survived.
@@ -32,13 +38,24 @@
   - region "Live state":
     - tabpanel "Slide":
       - heading "With hedging, the only phone gets a reply." [level=2]
-      - paragraph: After 0.2 s without a reply, the request also goes over the next connection.
       - text: var delay = TimeSpan.FromMilliseconds(200); var pipeline = new ResiliencePipelineBuilder<RedisValue>() .AddTimeout(TimeSpan.FromSeconds(1))
       - mark: ".AddHedging(new() { Delay = delay, MaxHedgedAttempts = 3 })"
-      - text: .Build();
-      - list:
-        - listitem: 1 reply within 202 ms
-      - paragraph: The shop's own client hedges too. That is how it survives a Service with one silent database.
+      - text: ".Build(); var next = 0; await pipeline.ExecuteAsync(async token => {"
+      - mark: var db = await connections[next++].WaitAsync(token);
+      - text: "return await db.Strings.GetAsync(Key, cancellationToken: token); });"
+      - paragraph: 1 reply within 31 ms
+      - paragraph:
+        - text: Service
+        - code: testdb-federated
+      - paragraph:
+        - text: Silent database
+        - code: demo-clustera
+        - text: 0 first attempts
+      - paragraph:
+        - text: Serving database
+        - code: demo-clusterb
+        - text: 1 reply
+      - paragraph: The shop's own client hedges too, and so survives a silent database.
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]

@@ -3,7 +3,9 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Lose one pod" [level=2]
-      - timer "Length of the talk": 2:21
+      - paragraph:
+        - timer "Length of the talk": 2:37
+        - text: skip this
       - paragraph:
         - strong: One lost pod cost 1 second.
       - paragraph:

@@ -3,7 +3,9 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Lose one pod" [level=2]
-      - timer "Length of the talk": 2:09
+      - paragraph:
+        - timer "Length of the talk": 2:24
+        - text: skip this
       - paragraph:
         - text: This time I delete only one pod.
         - strong: The others are still a majority

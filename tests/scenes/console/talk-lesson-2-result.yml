@@ -3,7 +3,9 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Break it again, prepared" [level=2]
-      - timer "Length of the talk": 2:47
+      - paragraph:
+        - timer "Length of the talk": 3:03
+        - text: skip this
       - paragraph:
         - strong: Prepared, losing all pods cost no downtime.
       - paragraph:

@@ -3,7 +3,9 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Break it again, prepared" [level=2]
-      - timer "Length of the talk": 2:31
+      - paragraph:
+        - timer "Length of the talk": 2:47
+        - text: skip this
       - paragraph:
         - text: Now I set up the failover first, and then I delete all pods again.
         - strong: Keep refreshing.

@@ -3,7 +3,9 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Cut the link" [level=2]
-      - timer "Length of the talk": 3:08
+      - paragraph:
+        - timer "Length of the talk": 3:24
+        - text: skip this
       - paragraph:
         - strong: The counts drifted apart, and met again.
       - paragraph:

@@ -3,7 +3,9 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Cut the link" [level=2]
-      - timer "Length of the talk": 2:57
+      - paragraph:
+        - timer "Length of the talk": 3:13
+        - text: skip this
       - paragraph:
         - text: Now the databases cannot reach each other.
         - strong: Each keeps taking writes

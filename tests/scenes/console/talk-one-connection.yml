@@ -6,14 +6,15 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Fail over, slide 1 of 3" [level=2]
-      - timer "Length of the talk": 1:23
+      - paragraph:
+        - timer "Length of the talk": 1:50
+        - text: until 10:00
       - paragraph: The shop is back, but a simpler client may not be.
       - paragraph:
         - text: A Service chooses an endpoint
         - strong: for each connection, and not for each request
         - text: .
       - paragraph: Each phone keeps one connection. Compare with your neighbour.
-      - paragraph: Asking again does not help.
       - heading "A replica brings the shop back." [level=2]
       - paragraph: "The database in demo-clustera is out, but its shop works: Calico's federated Service has the endpoints of both clusters."
       - group:
@@ -30,12 +31,20 @@
     - paragraph: Fail over, slide 1 of 3. A replica brings the shop back.
   - region "Live state":
     - tabpanel "Slide":
-      - heading "The only phone gets no reply." [level=2]
-      - paragraph: The Service chooses one of its databases for each connection. Each phone keeps its connection.
-      - mark: var database = await connections[phone].WaitAsync(token);
-      - text: await database.StringGetAsync(Key).WaitAsync(token);
-      - list:
-        - listitem: 1 error after 1 s
+      - heading "The only phone gets a reply." [level=2]
+      - paragraph: The Service chooses a database once for each connection. Each phone keeps its connection.
+      - paragraph: 1 reply within 0.6 ms
+      - paragraph:
+        - text: Service
+        - code: testdb-federated
+      - paragraph:
+        - text: Silent database
+        - code: demo-clustera
+        - text: 0 hung requests
+      - paragraph:
+        - text: Serving database
+        - code: demo-clusterb
+        - text: 1 reply
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]

@@ -3,7 +3,9 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Takeaways" [level=2]
-      - timer "Length of the talk": 3:15
+      - paragraph:
+        - timer "Length of the talk": 3:31
+        - text: until 12:00
       - paragraph: Here are three things to take home.
       - paragraph:
         - strong: Ready pods are not a working database.
@@ -12,6 +14,7 @@
       - paragraph:
         - strong: The replica has to exist before the outage.
       - paragraph: "A short timeout and a circuit breaker made the error fast: 0.1 ms instead of 5 s."
+      - paragraph: Your phone offers a page with all this, and a program to try. Save it now, because it goes when my laptop does.
       - heading "The outage is over." [level=2]
       - paragraph: "A short timeout and a circuit breaker made the error fast: 0.1 ms instead of 5 s."
       - paragraph: Take the audience's questions.
@@ -50,8 +53,8 @@
           - listitem: Every call needs a timeout.
           - listitem: The replica has to exist before the outage.
         - list:
-          - listitem: 1 min 6 s shop downtime
-          - listitem: 31 of 53 requests failed
+          - listitem: 1 min 6 s shop downtime, with the talk's pauses
+          - listitem: 31 requests failed
           - listitem: 0 writes lost
       - list:
         - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 13 s, then 504 for 53 s, then 200 for 46 s."

@@ -6,7 +6,9 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Fail over, slide 2 of 3" [level=2]
-      - timer "Length of the talk": 1:27
+      - paragraph:
+        - timer "Length of the talk": 1:43
+        - text: until 10:00
       - paragraph: "Some got a reply: a connection goes to any of the Service's 2 ready endpoints, and only 1 replied."
       - paragraph:
         - strong: 1 of 1 predicted that.

@@ -6,7 +6,9 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Watch, slide 1 of 4" [level=2]
-      - timer "Length of the talk": 0:30
+      - paragraph:
+        - timer "Length of the talk": 0:46
+        - text: until 4:00
       - paragraph: "The shop timed out: all 3 pods were ready, but the database did not reply."
       - paragraph:
         - strong: 0 of 1 predicted that.

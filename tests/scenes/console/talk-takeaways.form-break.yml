@@ -87,8 +87,8 @@
           - listitem: Every call needs a timeout.
           - listitem: The replica has to exist before the outage.
         - list:
-          - listitem: 1 min 6 s shop downtime
-          - listitem: 31 of 53 requests failed
+          - listitem: 1 min 6 s shop downtime, with the talk's pauses
+          - listitem: 31 requests failed
           - listitem: 0 writes lost
       - list:
         - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 13 s, then 504 for 53 s, then 200 for 46 s."

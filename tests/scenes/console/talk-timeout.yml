@@ -6,12 +6,16 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Watch, slide 3 of 4" [level=2]
-      - timer "Length of the talk": 0:53
+      - paragraph:
+        - timer "Length of the talk": 1:12
+        - text: until 6:00
       - paragraph:
         - text: I add
         - strong: "one line: a timeout"
         - text: of one second.
       - paragraph: It does not bring the database back. But now you decide how long a user waits, and you have time for something else.
+      - paragraph: "The shop adds a circuit breaker: while the database is known to be out, it does not even try."
+      - paragraph: With one Redis, the client's own timeouts are enough. Use Polly when a call may go to a second database, because its timeout limits all attempts together.
       - paragraph:
         - strong: Every call needs a timeout.
       - heading "The pods are back. The database is not." [level=2]
@@ -33,12 +37,12 @@
       - heading "With a timeout, your phone waits 1 s for an error." [level=2]
       - text: var pipeline = new ResiliencePipelineBuilder()
       - mark: .AddTimeout(TimeSpan.FromSeconds(1))
-      - text: .Build(); await pipeline.ExecuteAsync(async token => await database.StringGetAsync(Key).WaitAsync(token));
+      - text: ".Build(); await pipeline.ExecuteAsync(token => db.Strings.GetAsync(Key, cancellationToken: token));"
       - list:
-        - listitem: library's defaults 5 s
+        - listitem: library's defaults 5.9 s
         - listitem: with a timeout 1 s
-        - listitem: the shop's breaker 0.1 ms
-      - paragraph: The database is silent, so the request fails. It only fails sooner.
+        - listitem: the shop's breaker 0.2 ms
+      - paragraph: The database is silent, so the request fails. It only fails sooner. The shop's circuit breaker knows of the failure, and does not even try.
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]

@@ -3,10 +3,13 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Watch, act 3 of 6" [level=2]
-      - timer "Length of the talk": 0:16
+      - paragraph:
+        - timer "Length of the talk": 0:32
+        - text: until 3:15
       - paragraph: Every pod is green.
       - paragraph:
         - strong: The pods are back, but the database is not.
+      - paragraph: Three pods are one endpoint, because the Service selects only the pod with the database's proxy.
       - paragraph:
         - text: The shop's probe times out, so its
         - strong: circuit breaker
@@ -45,6 +48,11 @@
           - button "Pause"
           - button "Stop the talk": Stop
           - button "Restart clock"
+        - text: Running order
+        - combobox "Running order":
+          - option "5 minutes"
+          - option "12 minutes" [selected]
+          - option "20 minutes"
         - paragraph:
           - text: Keep
           - link "the replay":
@@ -59,23 +67,23 @@
             - text: ": each takes writes, and sends them to the others. Every page view writes to that database."
           - paragraph:
             - strong: "Break:"
-            - text: Now I delete the database's pods.
+            - text: This patch starts a cluster recovery, and the operator deletes every pod.
             - strong: No pod, no quorum, no database.
             - text: "Its Service has no endpoint: 500."
           - paragraph:
             - strong: "Watch:"
-            - text: "Kubernetes is bringing the pods back. [While it refuses: The database refuses every connection, so the shop fails at once.] [While it is silent: The Service has an endpoint again, but nothing answers: 504.]"
+            - text: "The pods are coming back. A recovery is meant for a dead cluster, so it rebuilds the nodes, but starts no database on them. [While it refuses: The database refuses every connection, so the shop fails at once.] [While it is silent: The Service has an endpoint again, but nothing answers: 504.]"
           - paragraph:
             - strong: "Watch:"
             - text: Every pod is green.
             - strong: The pods are back, but the database is not.
-            - text: "[While it is silent: The shop's probe times out, so its"
+            - text: "Three pods are one endpoint, because the Service selects only the pod with the database's proxy. [While it is silent: The shop's probe times out, so its"
             - strong: circuit breaker
             - text: is open, and nobody waits for the 504.]
           - paragraph:
             - strong: "Fail over:"
             - strong: Another cluster has had the data all along.
-            - text: "[With Calico: Calico puts the clusters' endpoints in"
+            - text: "[With Calico: This selector puts the clusters' endpoints in"
             - strong: one federated Service
             - text: ", and the shop connects to that.] [With another federation: The shop connects to a federated Service, which is"
             - strong: one name for the clusters' databases
@@ -86,18 +94,20 @@
             - strong: "Repair:"
             - text: The operator restores the cluster, but
             - strong: the database needs its own recovery
-            - text: ", from a snapshot on its disk or from another cluster. The database catches up with what was written meanwhile, and serves again."
+            - text: ", with rladmin. Its disk has a snapshot or a log of its data, but only up to the break. Only the other copies have what was written since, so it catches up from them, and serves again."
           - paragraph:
             - strong: "Reset:"
             - text: Here are three things to take home.
             - strong: Ready pods are not a working database.
             - strong: Every call needs a timeout.
             - strong: The replica has to exist before the outage.
+            - text: Your phone offers a page with all this, and a program to try. Save it now, because it goes when my laptop does.
       - group:
         - text: Questions that audiences ask
         - group: Is this real?
         - group: Was my data lost?
         - group: Why does the operator not repair the database?
+        - group: Why does a recovery break the database?
         - group: Why 500 first, and then 504?
         - group: Why does a timeout come so fast?
         - group: The federated service has two endpoints, and one is silent. Why do half of the requests not hang?

@@ -3,10 +3,13 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Watch, act 3 of 6" [level=2]
-      - timer "Length of the talk": 0:16
+      - paragraph:
+        - timer "Length of the talk": 0:32
+        - text: until 3:15
       - paragraph: Every pod is green.
       - paragraph:
         - strong: The pods are back, but the database is not.
+      - paragraph: Three pods are one endpoint, because the Service selects only the pod with the database's proxy.
       - paragraph:
         - text: The shop's probe times out, so its
         - strong: circuit breaker

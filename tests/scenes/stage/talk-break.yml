@@ -6,30 +6,30 @@
   - status
 - main:
   - list:
-    - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 3 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveringFirstPod."
+    - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 7 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveringFirstPod."
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "Replication between demo-clustera and demo-clusterb: paused."
 - region "History and attendees":
-  - list:
-    - listitem: "Shop in demo-clustera: 200 for 40 s, then 500 for 3 s."
-    - listitem: "Database in demo-clustera: serving for 38 s, then down for 3 s."
+  - figure "The act's command":
+    - text: "$ kubectl patch rec demo-clustera --type merge \\ --patch '{\"spec\":{"
+    - mark: "\"clusterRecovery\":true"
+    - text: "}}' $ kubectl get rec NAME STATE demo-clustera"
+    - mark: RecoveringFirstPod
   - paragraph: 1 attendee sees 500
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
       - img "QR code of the shop's address"
-    - strong: Open the shop
-    - code: shop.example.com
 # drawn:
 #   A
 #   demo-clustera
 #   Shop
 #   500 Error
-#   for 3 s
+#   for 7 s
 #   Service
 #   testdb
 #   no endpoint
 #   Database
-#   down for 3 s
+#   down for 7 s
 #   0 of 3 Redis pods ready
 #   no quorum (needs 2)
 #   Cluster starts one pod
@@ -52,12 +52,3 @@
 #   replication
 #   paused
 #   refused
-# drawn:
-#   demo-clustera
-#   Shop
-#   200
-#   Database
-#   serving
-#   −2:00
-#   −1:00
-#   now

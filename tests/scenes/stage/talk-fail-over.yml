@@ -6,19 +6,21 @@
   - status
 - main:
   - list:
-    - listitem: "demo-clustera: the shop returns 200 OK via testdb-federated, served by the database in demo-clusterb. The Service has 2 endpoints. Database: silent, needs repair. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "demo-clustera: the shop returns 200 OK via testdb-federated, served by the database in demo-clusterb. The Service has 2 endpoints. It still leads to the silent database. Database: silent, needs repair. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "Replication between demo-clustera and demo-clusterb: paused."
 - region "History and attendees":
-  - list:
-    - listitem: "Shop in demo-clustera: 200 for 40 s, then 500 for 13 s, then 504 for 53 s, then 200 for 6 s."
-    - listitem: "Database in demo-clustera: serving for 38 s, then down for 13 s, then silent for 59 s."
+  - figure "The act's command":
+    - text: $ kubectl label svc testdb
+    - mark: federation=yes
+    - text: "$ kubectl apply -f - kind: Service … name: testdb-federated … federation.tigera.io/"
+    - mark: serviceSelector
+    - text: ":"
+    - mark: federation == "yes"
   - paragraph: 1 attendee sees the shop
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
       - img "QR code of the shop's address"
-    - strong: Open the shop
-    - code: shop.example.com
 # drawn:
 #   A
 #   demo-clustera
@@ -52,15 +54,4 @@
 #   replication
 #   paused
 #   failover
-# drawn:
-#   demo-clustera
-#   Shop
-#   200
-#   500
-#   504 · 53 s
-#   Database
-#   serving
-#   silent · 59 s
-#   −2:00
-#   −1:00
-#   now
+#   still gets connections

@@ -1,9 +1,20 @@
 - main:
   - heading "With hedging, the only phone gets a reply." [level=1]
-  - paragraph: After 0.2 s without a reply, the request also goes over the next connection.
   - text: var delay = TimeSpan.FromMilliseconds(200); var pipeline = new ResiliencePipelineBuilder<RedisValue>() .AddTimeout(TimeSpan.FromSeconds(1))
   - mark: ".AddHedging(new() { Delay = delay, MaxHedgedAttempts = 3 })"
-  - text: .Build();
-  - list:
-    - listitem: 1 reply within 204 ms
-  - paragraph: The shop's own client hedges too. That is how it survives a Service with one silent database.
+  - text: ".Build(); var next = 0; await pipeline.ExecuteAsync(async token => {"
+  - mark: var db = await connections[next++].WaitAsync(token);
+  - text: "return await db.Strings.GetAsync(Key, cancellationToken: token); });"
+  - paragraph: 1 reply within 7.6 ms
+  - paragraph:
+    - text: Service
+    - code: testdb-federated
+  - paragraph:
+    - text: Silent database
+    - code: demo-clustera
+    - text: 0 first attempts
+  - paragraph:
+    - text: Serving database
+    - code: demo-clusterb
+    - text: 1 reply
+  - paragraph: The shop's own client hedges too, and so survives a silent database.

@@ -1,7 +1,15 @@
 - main:
-  - heading "The only phone gets no reply." [level=1]
-  - paragraph: The Service chooses one of its databases for each connection. Each phone keeps its connection.
-  - mark: var database = await connections[phone].WaitAsync(token);
-  - text: await database.StringGetAsync(Key).WaitAsync(token);
-  - list:
-    - listitem: 1 error after 1 s
+  - heading "The only phone gets a reply." [level=1]
+  - paragraph: The Service chooses a database once for each connection. Each phone keeps its connection.
+  - paragraph: 1 reply within 16 ms
+  - paragraph:
+    - text: Service
+    - code: testdb-federated
+  - paragraph:
+    - text: Silent database
+    - code: demo-clustera
+    - text: 0 hung requests
+  - paragraph:
+    - text: Serving database
+    - code: demo-clusterb
+    - text: 1 reply

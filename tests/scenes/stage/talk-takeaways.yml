@@ -8,14 +8,16 @@
     - listitem: Every call needs a timeout.
     - listitem: The replica has to exist before the outage.
   - list:
-    - listitem: 1 min 6 s shop downtime in demo-clustera
-    - listitem: 31 of 53 requests failed
+    - listitem: 1 min 6 s shop downtime in demo-clustera, with the talk's pauses
+    - listitem: 31 requests failed
     - listitem: 0 writes lost
   - list:
     - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 13 s, then 504 for 53 s, then 200 for 46 s."
     - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 13 s, then silent for 1 min 25 s, then down for 0.1 s, then serving for 13 s."
-- contentinfo:
-  - strong: "Next: Lose one pod →"
+  - paragraph:
+    - strong: One page has all this, and the code.
+    - text: "Save it from your phone before you leave:"
+    - code: shop.example.com /takeaways
 # drawn:
 #   Shop
 #   200

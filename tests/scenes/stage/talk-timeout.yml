@@ -2,9 +2,9 @@
   - heading "With a timeout, your phone waits 1 s for an error." [level=1]
   - text: var pipeline = new ResiliencePipelineBuilder()
   - mark: .AddTimeout(TimeSpan.FromSeconds(1))
-  - text: .Build(); await pipeline.ExecuteAsync(async token => await database.StringGetAsync(Key).WaitAsync(token));
+  - text: ".Build(); await pipeline.ExecuteAsync(token => db.Strings.GetAsync(Key, cancellationToken: token));"
   - list:
-    - listitem: library's defaults 5 s
+    - listitem: library's defaults 5.9 s
     - listitem: with a timeout 1 s
-    - listitem: the shop's breaker 0.1 ms
-  - paragraph: The database is silent, so the request fails. It only fails sooner.
+    - listitem: the shop's breaker 0.2 ms
+  - paragraph: The database is silent, so the request fails. It only fails sooner. The shop's circuit breaker knows of the failure, and does not even try.
