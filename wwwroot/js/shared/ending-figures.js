@@ -8,7 +8,7 @@ import { duration } from "./format.js";
 /**
  * Shop downtime comes first, because it is measured with or without a room. The others exist only if attendees made some.
  * @param {Report} report
- * @param {Pick<Ending, "cluster" | "beganAt" | "story">} ending
+ * @param {Pick<Ending, "cluster" | "beganAt"> & { story?: string | null }} ending
  * @param {boolean} namesCluster For a screen that does not show the cluster elsewhere. If several failed, it is always named.
  * @returns {Figure[] | null} Null if the report is not about this outage.
  */
