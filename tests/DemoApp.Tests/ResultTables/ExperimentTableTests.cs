@@ -15,6 +15,23 @@ public sealed class ExperimentTableTests
     [Fact]
     public void Phone_ForEachOutcome_SaysWhatTheTableSays() => Table.Check("experiment-phone.txt", DescribePhone);
 
+    [Fact]
+    public void Hedging_OnASlowMachine_DoesNotLeadAServedPhoneToTheSilentDatabase()
+    {
+        var store = new ResultStore("talk");
+        store.Add(ExperimentSlide.OneConnection, "served", new(ExperimentOutcome.Replied, 300), endedAt: 1);
+        store.Add(ExperimentSlide.OneConnection, "stuck", new(ExperimentOutcome.Failed, 1001), endedAt: 1);
+        foreach (var key in (string[])["served", "stuck", "new"])
+        {
+            store.Add(ExperimentSlide.Hedging, key, new(ExperimentOutcome.Replied, 400), endedAt: 2);
+        }
+
+        var sample = new Sample(store.List(ExperimentSlide.Hedging), AreTestClients: false);
+        var drawing = ExperimentWords.Describe(new(new(ExperimentSlide.Hedging, "a"), sample)).Connections!;
+
+        Assert.Equal((2, 1), (drawing.Stuck!.Count, drawing.Served!.Count));
+    }
+
     private static Field[] DescribeStage(string row)
     {
         var words = row.Split(' ');

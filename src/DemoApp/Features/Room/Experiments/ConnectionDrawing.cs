@@ -14,9 +14,12 @@ internal static class ConnectionDrawing
     public static ExperimentView AddOneConnection(ExperimentView view, ExperimentFacts facts) =>
         Add(view, facts, isStuck: result => !result.HasReply, stuckRequest: "hung request");
 
-    /// <summary>A reply that took longer than the delay counts as a later attempt's, because the first had none by then.</summary>
     public static ExperimentView AddHedging(ExperimentView view, ExperimentFacts facts) =>
-        Add(view, facts, isStuck: result => !result.HasReply || result.WaitedMs >= MinHedgedWaitMs, stuckRequest: "first attempt");
+        Add(view, facts, IsStuckWithHedging, stuckRequest: "first attempt");
+
+    /// <summary>A reply after the delay is a later attempt's, unless the phone's own connection serves and the machine was slow.</summary>
+    private static bool IsStuckWithHedging(ExperimentResult result) =>
+        !result.HasReply || result is { WaitedMs: >= MinHedgedWaitMs, WasServedAlone: false };
 
     private static ExperimentView Add(ExperimentView view, ExperimentFacts facts, Func<ExperimentResult, bool> isStuck, string stuckRequest)
     {

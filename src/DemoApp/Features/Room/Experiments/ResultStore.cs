@@ -27,8 +27,12 @@ internal sealed class ResultStore(string talk)
     {
         lock (gate)
         {
-            return [.. bySlide[slide].ByAttendee.Values.Select(result => result.Value)];
+            var results = bySlide[slide].ByAttendee;
+            return [.. results.Select(pair => pair.Value.Value with { WasServedAlone = WasServedAloneLocked(pair.Key) })];
         }
+
+        bool WasServedAloneLocked(string key) => slide == ExperimentSlide.Hedging
+            && bySlide[ExperimentSlide.OneConnection].ByAttendee.TryGetValue(key, out var alone) && alone.Value.HasReply;
     }
 
     public OwnResults FindOwn(string key)
