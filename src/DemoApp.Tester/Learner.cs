@@ -13,7 +13,7 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
     /// <summary>After this time the user is told what the test waits for, because a process behind a shell may have crashed.</summary>
     private static readonly TimeSpan NoticeDelay = TimeSpan.FromSeconds(10);
 
-    private bool hasNamedObstacle, hasNamedProblem, isRestarted;
+    private bool hasNamedDatabase, hasNamedObstacle, hasNamedProblem, isRestarted;
     private TimeSpan urlsServedAt;
     private Activity[] seeds = [];
     private FirstRequests? firstRequests;
@@ -212,6 +212,7 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
             {
                 problem = findProblem();
                 NameProblem(problem);
+                NameDatabase(problem);
                 return problem is null;
             }
             catch (AppTestException e) when (e is not OtherRedisException && (!HasConnected || Redirects.Any()))
@@ -228,11 +229,21 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
             return;
         }
         hasNamedProblem = true;
-        var text = OutputTail.ToPlainText(problem + DatabaseRemark);
-        output.WriteLine($"Still waiting, for up to {Wording.Format(Options.StartTimeout)}. {text}");
+        output.WriteLine($"Still waiting, for up to {Wording.Format(Options.StartTimeout)}. {OutputTail.ToPlainText(problem)}");
         if (urlsServedAt < application.StartedAt)
         {
             Array.ForEach(OutputTail.Quote("The command's", application.Process?.GetOutput() ?? []), output.WriteLine);
+        }
+    }
+
+    /// <summary>The errors may have another cause, such as a SQL server that still starts, so the test goes on waiting.</summary>
+    private void NameDatabase(string? problem)
+    {
+        var answersErrors = HasStarted && firstRequests!.Responses.Any(response => !response.Succeeded);
+        if (!hasNamedDatabase && hasNamedProblem && answersErrors && DatabaseRemark is { } remark)
+        {
+            hasNamedDatabase = true;
+            output.WriteLine(OutputTail.ToPlainText($"Still waiting. {problem}{remark}"));
         }
     }
 

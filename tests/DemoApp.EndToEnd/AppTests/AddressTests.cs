@@ -82,6 +82,31 @@ public sealed class AddressTests : IDisposable
         Assert.All(files.Select(File.ReadAllText).Append(answer.Output), text => Assert.Contains(line, text, StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData(307, "answers 307, and redirects to https://127.0.0.1:7443/cart. The test follows no redirect")]
+    [InlineData(400, "answers 400: \"HTTP/2 only.\"")]
+    public async Task Service_WhoseRequestsNeverGetToRedis_IsQuoted(int status, string message)
+    {
+        await Tool.RequireAsync(Python, "-c", "import redis");
+        var service = $"""
+            import os, http.server, redis
+            client = redis.Redis.from_url(os.environ["REDIS_URL"])
+            client.ping()
+            class Page(http.server.BaseHTTPRequestHandler):
+                def do_GET(self):
+                    self.send_response({status})
+                    self.send_header("Location", "https://127.0.0.1:7443/cart?token=" + "secret".upper())
+                    self.end_headers()
+                    self.wfile.write(b"HTTP/2 only.\nMore")
+            http.server.HTTPServer(("127.0.0.1", int(os.environ["PORT"])), Page).serve_forever()
+            """;
+
+        var answer = await test.RunAsync("--url", test.Url, "--learn", "1s", "--", Python, "-c", service);
+
+        Assert.Contains(message, answer.Error, StringComparison.Ordinal);
+        Assert.DoesNotMatch("Gave up|--start-timeout|SECRET", answer.Error);
+    }
+
     [Fact]
     public async Task DoubtfulSetting_StopsTheTestBeforeAnythingStarts()
     {
