@@ -3,12 +3,15 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Repair, act 5 of 6" [level=2]
-      - timer "Length of the talk": 1:44
+      - paragraph:
+        - timer "Length of the talk": 0:40
+        - text: until 10:45
       - paragraph:
         - text: The operator restores the cluster, but
         - strong: the database needs its own recovery
-        - text: ", from a snapshot on its disk or from another cluster."
-      - paragraph: The database catches up with what was written meanwhile, and serves again.
+        - text: ", with rladmin."
+      - paragraph: Its disk has a snapshot or a log of its data, but only up to the break.
+      - paragraph: Only the other copies have what was written since, so it catches up from them, and serves again.
       - heading "It takes a person to repair the database." [level=2]
       - paragraph: The database in demo-clustera is serving again. Its data was resynced from demo-clusterb.
       - group:
@@ -51,19 +54,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 2m42s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 78s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 104s":
-            - row "demo-clustera-1 2/2 Running 0 96s":
-            - row "demo-clustera-2 2/2 Running 0 95s":
+            - row "demo-clustera-0 2/2 Running 0 37s":
+            - row "demo-clustera-1 2/2 Running 0 36s":
+            - row "demo-clustera-2 2/2 Running 0 34s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 40 s, then 500 for 13 s, then 504 for 53 s, then 200 for 38 s."
-        - listitem: "Database in demo-clustera: serving for 38 s, then down for 13 s, then silent for 1 min 25 s, then down for 0.1 s, then serving for 6 s."
+        - listitem: "Shop in demo-clustera: 200 for 14 s, then 500 for 7 s, then 504 for 13 s, then 200 for 17 s."
+        - listitem: "Database in demo-clustera: serving for 11 s, then down for 7 s, then silent for 24 s, then down for 0.2 s, then serving for 6 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -115,13 +118,12 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 13 s
-#   504 · 53 s
+#   500
+#   504 · 13 s
 #   200
 #   Database
 #   serving
-#   down
-#   silent · 1 min 25 s
+#   silent · 24 s
 #   −2:00
 #   −1:30
 #   −1:00

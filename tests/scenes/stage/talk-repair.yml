@@ -10,15 +10,14 @@
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "Replication between demo-clustera and demo-clusterb: resynced."
 - region "History and attendees":
-  - list:
-    - listitem: "Shop in demo-clustera: 200 for 40 s, then 500 for 13 s, then 504 for 53 s, then 200 for 38 s."
-    - listitem: "Database in demo-clustera: serving for 38 s, then down for 13 s, then silent for 1 min 25 s, then down for 0.1 s, then serving for 6 s."
+  - figure "The act's command":
+    - text: $ kubectl exec demo-clustera-0 -- \
+    - mark: rladmin recover db testdb only_configuration
+    - text: "# The data comes from demo-clusterb."
   - paragraph: 1 attendee sees the shop
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
       - img "QR code of the shop's address"
-    - strong: Open the shop
-    - code: shop.example.com
 # drawn:
 #   A
 #   demo-clustera
@@ -50,15 +49,3 @@
 #   Active
 #   replication
 #   resynced
-# drawn:
-#   demo-clustera
-#   Shop
-#   200
-#   500
-#   504 · 53 s
-#   200
-#   Database
-#   silent · 1 min 25 s
-#   −2:00
-#   −1:00
-#   now
