@@ -1,6 +1,8 @@
 using System.Text.Json;
 using DemoApp.Features.Operations.Api;
 using DemoApp.Features.Reports.Findings;
+using DemoApp.Features.Room;
+using DemoApp.Features.Room.Desk;
 using DemoApp.Features.Room.Phones;
 using DemoApp.Features.Room.Questions;
 using DemoApp.Features.Stage;
@@ -18,6 +20,8 @@ namespace DemoApp.Composition;
 /// </summary>
 internal sealed class RequestExamplesFilter(TestdbOptions testdb) : IOperationFilter
 {
+    private static readonly Type[] QuestionEndpoints = [typeof(AnswerEndpoints), typeof(DeskEndpoints)];
+
     private string Cluster => testdb.Sites[0].Name;
 
     private object[] Bodies =>
@@ -43,9 +47,13 @@ internal sealed class RequestExamplesFilter(TestdbOptions testdb) : IOperationFi
             {
                 parameter.Example = LessonScript.All[0].Id;
             }
-            else if (parameter.Name == "id" && context.MethodInfo?.DeclaringType == typeof(AnswerEndpoints))
+            else if (parameter.Name == "id" && context.MethodInfo?.DeclaringType is { } type && QuestionEndpoints.Contains(type))
             {
                 parameter.Example = Question.Pods.Id;
+            }
+            else if (parameter.Name == "slide" && context.MethodInfo?.DeclaringType == typeof(DeskEndpoints))
+            {
+                parameter.Example = ExperimentSlide.Timeout.Id;
             }
         }
 

@@ -88,7 +88,8 @@ public sealed class ExperimentTableTests
     private static Sample ReadSample(string[] words, string prefix)
     {
         var own = words.Where(word => word.StartsWith(prefix, StringComparison.Ordinal)).Select(word => word[prefix.Length..]).ToArray();
-        return new([.. own.SelectMany(ReadResults)], AreTestClients: own.Contains("tests"));
+        var party = words.Contains("desk") ? Party.Desk : Party.Phones;
+        return new([.. own.SelectMany(ReadResults)], own.Contains("tests") ? Party.TestClients : party);
     }
 
     private static IEnumerable<ExperimentResult> ReadResults(string word)

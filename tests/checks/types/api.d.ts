@@ -18,6 +18,7 @@ export type Check = Received<Schemas["SetupCheck"]>;
 export type Cluster = Received<Schemas["ClusterView"]>;
 export type Condition = Received<Schemas["Condition"]>;
 export type Debrief = Received<Schemas["Debrief"]>;
+export type Desk = Received<Schemas["DeskView"]>;
 export type Drill = Received<Schemas["DrillView"]>;
 export type Ending = Received<Schemas["Ending"]>;
 export type Experiment = Received<Schemas["ExperimentView"]>;

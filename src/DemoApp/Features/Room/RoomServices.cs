@@ -1,10 +1,11 @@
+using DemoApp.Features.Room.Desk;
 using DemoApp.Features.Room.Experiments;
 using DemoApp.Features.Room.Phones;
 using DemoApp.Features.Room.Questions;
 
 namespace DemoApp.Features.Room;
 
-/// <summary>Adds the questions, the experiment and the phones' card.</summary>
+/// <summary>Adds the questions, the experiment, the phones' card and the desk.</summary>
 internal static class RoomServices
 {
     public static void AddRoom(this IServiceCollection services)
@@ -14,7 +15,10 @@ internal static class RoomServices
         services.AddSingleton<ExperimentRunner>();
         services.AddSingleton<TestClients>();
         services.AddSingleton<ExperimentObserver>();
-        services.AddHostedService<ExperimentFollower>();
+        services.AddSingleton<DeskService>();
+        services.AddSingleton<DeskObserver>();
+        services.AddSingleton<ExperimentFollower>();
+        services.AddHostedService(provider => provider.GetRequiredService<ExperimentFollower>());
         services.AddSingleton<RoomExchange>();
         services.AddSingleton<AttendeeAnswers>();
         services.AddSingleton<RoomCards>();
@@ -24,5 +28,6 @@ internal static class RoomServices
     {
         app.MapAnswers();
         app.MapExperiment();
+        app.MapDesk();
     }
 }

@@ -25,6 +25,7 @@ internal closed record Slide(string Id, string Name, Act Before)
             Service = TestdbRoute.Own,
             Client = connections => ExperimentClients.Defaults(connections[0]),
             StageWords = ExperimentWords.DescribeDefaults,
+            Desk = new("Try a plain client", "How long does a plain Redis client wait?"),
         },
         new ExperimentSlide("timeout", "the timeout", Act.Federate, "A test call with a timeout")
         {
@@ -33,6 +34,7 @@ internal closed record Slide(string Id, string Name, Act Before)
             Client = connections => ExperimentClients.Timeout(connections[0]),
             StageWords = ExperimentWords.DescribeTimeout,
             PhoneWords = ExperimentWords.DescribeOwnTimeout,
+            Desk = new("Add a timeout", "Now limit that wait, with one line of C#."),
         },
         new QuestionSlide("ask-connections", "the second question", Act.Federate, Question.Connections),
         new ExperimentSlide("one-connection", "the kept connections", Act.Repair, "A test call over your one connection")
@@ -42,6 +44,7 @@ internal closed record Slide(string Id, string Name, Act Before)
             Client = ExperimentClients.OneConnection,
             StageWords = ExperimentWords.DescribeOneConnection,
             PhoneWords = ExperimentWords.DescribeOwnConnection,
+            Desk = new("Open ten connections", "Do plain clients get a reply from the federated Service?", DeskStep.MaxRequests),
         },
         new ResultSlide("result-connections", "the second result", Act.Repair, Question.Connections),
         new ExperimentSlide("hedging", "hedging", Act.Repair, "A test call with hedging")
@@ -51,6 +54,7 @@ internal closed record Slide(string Id, string Name, Act Before)
             Client = ExperimentClients.Hedging,
             StageWords = ExperimentWords.DescribeHedging,
             PhoneWords = ExperimentWords.DescribeOwnHedging,
+            Desk = new("Add hedging", "Let a slow request try another connection.", DeskStep.MaxRequests),
         },
     ];
 
@@ -125,6 +129,9 @@ internal sealed record ExperimentSlide(string Id, string Name, Act Before, strin
 
     /// <summary>The sentence below an attendee's stopwatch. It may compare their result with those on other slides.</summary>
     public Func<ExperimentResult, OwnResults, string> PhoneWords { get; init; } = (result, _) => ExperimentWords.DescribeOwn(result);
+
+    /// <summary>Null for a slide that only a talk shows.</summary>
+    public DeskStep? Desk { get; init; }
 
     /// <summary>The C# of this slide's client.</summary>
     public ImmutableArray<CodeLine> Code => ShownCode.ReadRegion(Id);

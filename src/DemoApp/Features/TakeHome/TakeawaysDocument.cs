@@ -49,6 +49,8 @@ internal static class TakeawaysDocument
             .. DescribeGuess(guesses, Question.Connections),
             .. Describe("Over your one connection", own.Find(ExperimentSlide.OneConnection)),
             .. Describe("With hedging", own.Find(ExperimentSlide.Hedging)),
+            .. DescribeBatch("Over ten connections", own.Batches.GetValueOrDefault(ExperimentSlide.OneConnection)),
+            .. DescribeBatch("With hedging", own.Batches.GetValueOrDefault(ExperimentSlide.Hedging)),
             new Paragraph("You can fail over only to a replica that already has your data, so set it up while all is well."),
             new Paragraph("Your client must also reach it. A Kubernetes Service chooses a database for each connection, and not for each "
                 + "request, so a connection to the silent one stays stuck. Open several connections, and let hedging send a slow request "
@@ -85,6 +87,16 @@ internal static class TakeawaysDocument
         }
         var own = guess.Own is null ? "" : $" You predicted “{guess.Own.Text}”.";
         return [new Observation($"The question was “{question.Text}”{own} {guess.Asked.Result}")];
+    }
+
+    private static Block[] DescribeBatch(string client, Sample? sample)
+    {
+        if (sample is null)
+        {
+            return [];
+        }
+        var outcomes = ExperimentWords.CreateLegend(sample).Select(legend => legend.Text);
+        return [new Observation($"{client}, you got {string.Join(", and ", outcomes)}.")];
     }
 
     private static Block[] Describe(string client, ExperimentResult? result) => result switch

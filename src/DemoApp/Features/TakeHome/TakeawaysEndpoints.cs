@@ -1,5 +1,7 @@
+using DemoApp.Auth;
 using DemoApp.Features.Live;
 using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Room.Desk;
 using DemoApp.Features.Room.Experiments;
 using DemoApp.Features.Room.Phones;
 using DemoApp.Features.Room.Questions;
@@ -17,18 +19,30 @@ internal static class TakeawaysEndpoints
     private static HtmlResult Render(HttpContext http)
     {
         var services = http.RequestServices;
-        var answers = services.GetRequiredService<AttendeeAnswers>();
-        var guesses =
-            from prediction in services.GetRequiredService<RoomPredictions>().Current
-            where prediction.State == PredictionState.Decided
-            select new Guess(prediction, answers.FindOwn(http.Request, prediction));
-        var results = ExperimentCookie.Read(http.Request, services.GetRequiredService<ExperimentRunner>().Results);
+        var desk = http.User.IsPresenter() ? services.GetRequiredService<DeskService>().Kept : null;
+        var (guesses, results) = desk is null ? ReadAttendee(http) : ReadDesk(desk);
         var outage = services.GetRequiredService<ObservationStream>().Outage;
 
         http.Response.Headers.CacheControl = "no-store";
-        var blocks = TakeawaysDocument.Create(outage.Ending, [.. guesses], results, services.GetRequiredService<StageOptions>().Link);
+        var decided = guesses.Where(guess => guess.Asked.State == PredictionState.Decided).ToImmutableArray();
+        var blocks = TakeawaysDocument.Create(outage.Ending, decided, results, services.GetRequiredService<StageOptions>().Link);
         var styles = InlineStyles.Allow(http, "/css/takeaways.css");
         return new(TakeawaysPage.Create(new() { Blocks = blocks, Styles = styles }));
+    }
+
+    private static (IEnumerable<Guess> Guesses, OwnResults Results) ReadAttendee(HttpContext http)
+    {
+        var services = http.RequestServices;
+        var answers = services.GetRequiredService<AttendeeAnswers>();
+        var asked = services.GetRequiredService<RoomPredictions>().Current;
+        var guesses = asked.Select(prediction => new Guess(prediction, answers.FindOwn(http.Request, prediction)));
+        return (guesses, ExperimentCookie.Read(http.Request, services.GetRequiredService<ExperimentRunner>().Results));
+    }
+
+    private static (IEnumerable<Guess> Guesses, OwnResults Results) ReadDesk(DeskRound round)
+    {
+        var guesses = round.Asked.Select(asked => new Guess(asked, round.Answers.GetValueOrDefault(Question.Find(asked.Id)!)));
+        return (guesses, round.Results);
     }
 }
 

@@ -30,8 +30,8 @@ internal static class ConnectionDrawing
         }
 
         var sample = facts.Sample;
-        var stuck = new Sample([.. sample.Results.Where(isStuck)], sample.AreTestClients);
-        var served = new Sample([.. sample.Results.Where(result => !isStuck(result))], sample.AreTestClients);
+        var stuck = new Sample([.. sample.Results.Where(isStuck)], sample.Party);
+        var served = new Sample([.. sample.Results.Where(result => !isStuck(result))], sample.Party);
         var perDot = Math.Max(1, DivideUp(sample.Count, MaxDots));
         var hedging = stuck.Replied > 0 ? "after 0.2 s, another connection" : null;
         var drawing = new ConnectionsView(

@@ -9,7 +9,7 @@ namespace DemoApp.Features.Room.Experiments;
 internal sealed record ExperimentFacts(ShownExperiment Shown, Sample Sample)
 {
     /// <summary>The results on the slide with the library's defaults.</summary>
-    public Sample Defaults { get; init; } = new([], AreTestClients: false);
+    public Sample Defaults { get; init; } = new([], Party.Phones);
 
     /// <summary>What a client with the shop's timeout and circuit breaker has got in this outage. Null until that is measured.</summary>
     public OutageWait? Breaker { get; init; }
@@ -23,9 +23,11 @@ internal sealed record ExperimentFacts(ShownExperiment Shown, Sample Sample)
     public bool IsCauseHidden { get; init; }
 }
 
-/// <summary>The last result of each phone, or of each test client.</summary>
-internal sealed record Sample(ImmutableArray<ExperimentResult> Results, bool AreTestClients)
+/// <summary>The last result of each phone, of each test client, or of each request at a desk.</summary>
+internal sealed record Sample(ImmutableArray<ExperimentResult> Results, Party Party)
 {
+    public bool AreTestClients => Party == Party.TestClients;
+
     public int Count => Results.Length;
 
     public int Replied { get; } = Results.Count(result => result.Outcome == ExperimentOutcome.Replied);

@@ -1,5 +1,6 @@
 using DemoApp.Features.Audience;
 using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Room.Desk;
 using DemoApp.Features.Room.Questions;
 using DemoApp.Kubernetes;
 using DemoApp.Platform.Background;
@@ -8,12 +9,15 @@ using DemoApp.Redis.Probing;
 
 namespace DemoApp.Features.Room.Experiments;
 
-/// <summary>Follows the last talk on every replica: it opens and closes the connections, and shows the slide.</summary>
+/// <summary>Follows the last talk and the desk on every replica: it opens and closes the connections, and shows the slide.</summary>
 internal sealed class ExperimentFollower(
     OperationLog operations, ClusterWatchers clusters, EndpointProbes probes, TestdbMonitor monitor, ObservedStates states,
-    PredictionObserver observer, ExperimentRunner runner, TestClients testClients, TestdbOptions testdb, IHostApplicationLifetime lifetime,
-    TimeProvider time, ILogger<ExperimentFollower> logger) : IHostedService
+    PredictionObserver observer, ExperimentRunner runner, TestClients testClients, DeskService desk, TestdbOptions testdb,
+    IHostApplicationLifetime lifetime, TimeProvider time, ILogger<ExperimentFollower> logger) : IHostedService
 {
+    /// <summary>A serving database completes a handshake much sooner, even on a busy machine.</summary>
+    private static readonly TimeSpan MaxOpeningTime = TimeSpan.FromSeconds(3);
+
     private readonly Lock gate = new();
     private readonly ErrorBoundary boundary = new(logger);
     private readonly Dictionary<Destination, AssignedConnections> open = [];
@@ -38,7 +42,24 @@ internal sealed class ExperimentFollower(
         await closing.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    private void Follow()
+    /// <returns>Null if the desk has no connections for that slide.</returns>
+    public async Task<Trial?> FindDeskTrialAsync(ExperimentSlide slide, CancellationToken ct)
+    {
+        // A press may come right after the failover, and a connection that is still opening would pass for a silent one.
+        if (slide.Service == TestdbRoute.Federated && FindForDesk(slide) is (_, var opening))
+        {
+            await Task.WhenAny(Task.WhenAny(opening.Connections.Databases), Task.Delay(MaxOpeningTime, time, ct));
+        }
+        if (FindForDesk(slide) is not ({ } cluster, { } connections))
+        {
+            return null;
+        }
+
+        var results = new ResultStore("desk");
+        return new(new(slide, cluster), connections.CreateClient(slide), results, results);
+    }
+
+    public void Follow()
     {
         lock (gate)
         {
@@ -47,7 +68,9 @@ internal sealed class ExperimentFollower(
             var results = runner.KeepResults(talk is null ? null : AudienceView.Hash($"{talk.Id} {talk.Story!.Round}"));
             var story = talk is { IsRunning: true, Story.HasSlides: true } && !hasStopped ? talk.Story : null;
 
-            var unused = KeepOpenLocked(story is null ? [] : [.. FindDestinations(story)]);
+            var forTalk = story is null ? [] : FindDestinations(story.Cluster, story.Slides.Select(ExperimentSlide.Find));
+            var forDesk = !hasStopped && desk.Follow() ? FindDestinations(desk.State?.Round.Cluster, desk.State?.Experiments ?? []) : [];
+            var unused = KeepOpenLocked([.. forTalk.Union(forDesk)]);
             var trial = story is null ? null : FindTrialLocked(story, results!, isReopened: unused is not []);
             if (trial != runner.Current || unused.Length > 0)
             {
@@ -56,14 +79,26 @@ internal sealed class ExperimentFollower(
         }
     }
 
-    private IEnumerable<Destination> FindDestinations(StoryView story)
+    private (string Cluster, AssignedConnections Connections)? FindForDesk(ExperimentSlide slide)
     {
-        var needsFederated = story.Slides.Any(id => ExperimentSlide.Find(id)?.Service == TestdbRoute.Federated);
+        lock (gate)
+        {
+            var destination = FindOpenLocked(desk.State?.Round.Cluster, slide);
+            return destination is null ? null : (destination.Cluster, open[destination]);
+        }
+    }
+
+    private Destination? FindOpenLocked(string? cluster, ExperimentSlide? slide) =>
+        open.Keys.FirstOrDefault(known => known.Cluster == cluster && known.Service == slide?.Service);
+
+    private IEnumerable<Destination> FindDestinations(string? cluster, IEnumerable<ExperimentSlide?> slides)
+    {
+        var needsFederated = slides.Any(slide => slide?.Service == TestdbRoute.Federated);
         foreach (var site in testdb.Sites)
         {
-            // A client that connects during the outage waits up to 20 seconds, and the talk may yet follow any cluster's.
+            // A client that connects during the outage waits up to 20 seconds, and the outage may yet be any cluster's.
             yield return new(site.Name, TestdbRoute.Own);
-            if (needsFederated && site.Name == story.Cluster)
+            if (needsFederated && site.Name == cluster)
             {
                 yield return new(site.Name, TestdbRoute.Federated, DescribeEndpoints(site.Name));
             }
@@ -100,7 +135,7 @@ internal sealed class ExperimentFollower(
     private Trial? FindTrialLocked(StoryView story, TalkResults results, bool isReopened)
     {
         var slide = ExperimentSlide.Find(story.Slide);
-        var destination = open.Keys.FirstOrDefault(known => known.Cluster == story.Cluster && known.Service == slide?.Service);
+        var destination = FindOpenLocked(story.Cluster, slide);
         if (slide is null || destination is null)
         {
             return null;

@@ -10,21 +10,18 @@ internal sealed class ExperimentObserver(
     ExperimentRunner runner, TestdbMonitor testdb, EndpointProbes probes, ObservedStates states, OutageHistory outages, HiddenStory story)
 {
     /// <returns>Null while no slide of the experiment is shown.</returns>
-    public ExperimentView? Describe()
-    {
-        if (runner.Current is not { } trial)
-        {
-            return null;
-        }
+    public ExperimentView? Describe() => runner.Current is { } trial ? Describe(trial.Shown, slide => ReadSample(trial, slide)) : null;
 
-        var database = testdb[trial.Shown.Cluster];
-        var waits = outages.FindLatest(trial.Shown.Cluster);
-        return ExperimentWords.Describe(new(trial.Shown, ReadSample(trial, trial.Shown.Slide))
+    public ExperimentView Describe(ShownExperiment shown, Func<ExperimentSlide, Sample> readSample)
+    {
+        var database = testdb[shown.Cluster];
+        var waits = outages.FindLatest(shown.Cluster);
+        return ExperimentWords.Describe(new(shown, readSample(shown.Slide))
         {
-            Defaults = ReadSample(trial, ExperimentSlide.Defaults),
+            Defaults = readSample(ExperimentSlide.Defaults),
             Breaker = waits is { HasEnoughRequests: true } ? waits.Shop : null,
             Database = database is { Talks: false, TunnelError: null } ? database.Status : null,
-            Databases = FederatedDatabases.Find(trial.Shown.Cluster, states.Current, probes.Current),
+            Databases = FederatedDatabases.Find(shown.Cluster, states.Current, probes.Current),
             // The room sees the stage, even if a presenter has signed in there.
             IsCauseHidden = story.IsOn,
         });
@@ -35,10 +32,10 @@ internal sealed class ExperimentObserver(
         var phones = trial.Phones.List(slide);
         if (!phones.IsEmpty)
         {
-            return new(phones, AreTestClients: false);
+            return new(phones, Party.Phones);
         }
 
         var tests = trial.TestClients.List(slide);
-        return new(tests, AreTestClients: !tests.IsEmpty || runner.IsWaiting(Party.TestClients));
+        return new(tests, !tests.IsEmpty || runner.IsWaiting(Party.TestClients) ? Party.TestClients : Party.Phones);
     }
 }

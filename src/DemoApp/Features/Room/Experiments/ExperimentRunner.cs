@@ -70,10 +70,15 @@ internal sealed class ExperimentRunner(TimeProvider time)
     {
         lock (gate)
         {
-            if (current is not { } trial)
-            {
-                return null;
-            }
+            return current is { } trial ? Send(trial, party, sender) : null;
+        }
+    }
+
+    /// <summary>Does the same for a trial that the room does not see.</summary>
+    public PendingRequest Send(Trial trial, Party party, Attendee sender)
+    {
+        lock (gate)
+        {
             if (underWay.TryGetValue((party, sender.Key, trial.Shown.Slide), out var earlier))
             {
                 return new(earlier, IsNew: false);
@@ -107,6 +112,7 @@ internal enum Party
 {
     Phones,
     TestClients,
+    Desk,
 }
 
 internal sealed record TalkResults(ResultStore Phones, ResultStore TestClients);

@@ -23,10 +23,11 @@ internal static class ExperimentWords
     {
         var sample = facts.Sample;
         var hangs = sample.Typical is { Outcome: ExperimentOutcome.Failed, WaitedMs: > 2000 };
+        var reader = sample.Party == Party.Desk ? "Your request" : $"Each {Noun(sample)}";
         return view with
         {
             Headline = DescribeWait("With the defaults", sample),
-            Explanation = $"Each {Noun(sample)} reads from the database, through StackExchange.Redis with its default settings.",
+            Explanation = $"{reader} reads from the database, through StackExchange.Redis with its default settings.",
             Bars = [.. CreateBar("library's defaults", sample.Typical, isCurrent: true)],
             Conclusion = DescribeFailures(facts) + (hangs ? " A page that made this call would hang just as long." : ""),
         };
@@ -58,12 +59,13 @@ internal static class ExperimentWords
     {
         var sample = facts.Sample;
         var service = facts.IsCauseHidden ? "" : "The Service chooses a database once for each connection. ";
-        var neighbour = sample is { AreTestClients: false, Replied: > 0, Failed: > 0 } ? " Look at your neighbour's." : "";
+        var neighbour = sample is { Party: Party.Phones, Replied: > 0, Failed: > 0 } ? " Look at your neighbour's." : "";
+        var (counted, keeper) = sample.Party == Party.Desk ? ("connection", "plain client") : (Noun(sample), Noun(sample));
         return ConnectionDrawing.AddOneConnection(AddDots(view, sample), facts) with
         {
             ShowsCode = false,
-            Headline = sample.Count == 0 ? "Over one connection, who gets a reply?" : $"{Capitalize(DescribeCounts(sample))}.",
-            Explanation = $"{service}Each {Noun(sample)} keeps its connection.{neighbour}",
+            Headline = sample.Count == 0 ? "Over one connection, who gets a reply?" : $"{Capitalize(DescribeCounts(sample, counted))}.",
+            Explanation = $"{service}Each {keeper} keeps its connection.{neighbour}",
             Conclusion = sample.Count == 0 ? NoResult : null,
         };
     }
@@ -71,9 +73,10 @@ internal static class ExperimentWords
     public static ExperimentView DescribeHedging(ExperimentView view, ExperimentFacts facts)
     {
         view = ConnectionDrawing.AddHedging(AddDots(view, facts.Sample), facts);
+        var counts = DescribeCounts(facts.Sample, Noun(facts.Sample));
         return view with
         {
-            Headline = facts.Sample.Count == 0 ? "With hedging, who gets a reply?" : $"With hedging, {DescribeCounts(facts.Sample)}.",
+            Headline = facts.Sample.Count == 0 ? "With hedging, who gets a reply?" : $"With hedging, {counts}.",
             // The drawing says this beside its second line, and needs the room.
             Explanation = view.Connections is null ? "After 0.2 s without a reply, the request also goes over the next connection." : null,
             Conclusion = facts switch
@@ -114,24 +117,25 @@ internal static class ExperimentWords
 
     private static string DescribeWait(string client, Sample sample)
     {
-        var who = sample.AreTestClients ? "a test client" : "your phone";
+        var who = sample.AreTestClients ? "a test client" : $"your {Noun(sample)}";
         return sample switch
         {
             { Count: 0 } => $"{client}, how long does {who} wait?",
             { Replied: 0 } => $"{client}, {who} waits {sample.Typical!.Wait} for an error.",
-            _ => $"{client}, {DescribeCounts(sample)}.",
+            _ => $"{client}, {DescribeCounts(sample, Noun(sample))}.",
         };
     }
 
-    private static string DescribeCounts(Sample sample) => sample switch
+    private static string DescribeCounts(Sample sample, string noun) => sample switch
     {
-        { Count: 1, Failed: 0 } => $"the only {Noun(sample)} gets a reply",
-        { Count: 1 } => $"the only {Noun(sample)} gets no reply",
-        { Count: 2, Failed: 0 } => $"both {Noun(sample)}s get a reply",
-        { Failed: 0 } => $"all {sample.Count} {Noun(sample)}s get a reply",
-        { Replied: 0 } => $"none of the {sample.Count} {Noun(sample)}s gets a reply",
-        { Failed: 1 } => $"1 of {sample.Count} {Noun(sample)}s gets no reply",
-        _ => $"{sample.Failed} of {sample.Count} {Noun(sample)}s get no reply",
+        { Count: 1, Failed: 0 } => $"the only {noun} gets a reply",
+        { Count: 1 } => $"the only {noun} gets no reply",
+        { Count: 2, Failed: 0 } => $"both {noun}s get a reply",
+        { Failed: 0 } => $"all {sample.Count} {noun}s get a reply",
+        { Replied: 0 } => $"none of the {sample.Count} {noun}s gets a reply",
+        { Party: Party.Desk } => $"{sample.Failed} of your {sample.Count} {noun}s {(sample.Failed == 1 ? "gets" : "get")} no reply",
+        { Failed: 1 } => $"1 of {sample.Count} {noun}s gets no reply",
+        _ => $"{sample.Failed} of {sample.Count} {noun}s get no reply",
     };
 
     private static string DescribeFailures(ExperimentFacts facts)
@@ -183,7 +187,12 @@ internal static class ExperimentWords
     private static WaitBar[] CreateBar(string label, ExperimentResult? median, bool isCurrent) =>
         median is null ? [] : [new(label, median.Outcome, median.WaitedMs, median.Wait, isCurrent)];
 
-    private static string Noun(Sample sample) => sample.AreTestClients ? "test client" : "phone";
+    private static string Noun(Sample sample) => sample.Party switch
+    {
+        Party.TestClients => "test client",
+        Party.Desk => "request",
+        _ => "phone",
+    };
 
     private static string Capitalize(string clause) => char.ToUpperInvariant(clause[0]) + clause[1..];
 }

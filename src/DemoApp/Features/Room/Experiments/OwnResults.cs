@@ -5,10 +5,13 @@ internal sealed record OwnResults(ImmutableDictionary<ExperimentSlide, Experimen
 {
     public static OwnResults None { get; } = new([]);
 
+    /// <summary>The slides on which somebody at a desk has sent several requests at once.</summary>
+    public ImmutableDictionary<ExperimentSlide, Sample> Batches { get; init; } = [];
+
     /// <returns>Null if the attendee has sent no request on that slide.</returns>
     public ExperimentResult? Find(ExperimentSlide slide) => BySlide.GetValueOrDefault(slide);
 
-    public OwnResults With(ExperimentSlide slide, ExperimentResult result) => new(BySlide.SetItem(slide, result));
+    public OwnResults With(ExperimentSlide slide, ExperimentResult result) => this with { BySlide = BySlide.SetItem(slide, result) };
 
     /// <returns>What the attendee's phone shows. Null if they have sent no request on that slide.</returns>
     public ExperimentReply? Describe(ExperimentSlide slide) => Find(slide) is { } result

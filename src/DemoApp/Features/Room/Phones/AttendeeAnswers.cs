@@ -10,13 +10,20 @@ namespace DemoApp.Features.Room.Phones;
 /// <summary>Takes an attendee's answer, and words what their page says about the room's question.</summary>
 internal sealed class AttendeeAnswers(RoomPredictions room, AttendeeWrites writes, AttendeeRoster roster, TimeProvider time)
 {
-    /// <exception cref="BadHttpRequestException">The answer does not count. The message says why.</exception>
-    public void Take(HttpContext http, string questionId, string? answerId)
+    /// <exception cref="BadHttpRequestException">There is no such question or answer.</exception>
+    public static (Question Question, Answer Answer) Parse(string questionId, string? answerId)
     {
         var question = Question.Find(questionId)
             ?? throw Refuse(404, $"There is no such question. Use one of {string.Join(", ", Question.InOrder.Select(known => known.Id))}.");
         var answer = question.FindAnswer(answerId)
             ?? throw Refuse(400, $"There is no such answer. Use one of {string.Join(", ", question.Answers.Select(known => known.Id))}.");
+        return (question, answer);
+    }
+
+    /// <exception cref="BadHttpRequestException">The answer does not count. The message says why.</exception>
+    public void Take(HttpContext http, string questionId, string? answerId)
+    {
+        var (question, answer) = Parse(questionId, answerId);
         var id = CartCookie.Read(http.Request)
             ?? throw Refuse(400, "An answer needs the cookie named cart. Allow cookies, open the shop, and answer again.");
         var open = room.Current.FirstOrDefault(asked => asked.Id == question.Id && asked.State == PredictionState.Open);

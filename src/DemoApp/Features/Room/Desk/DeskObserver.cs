@@ -1,0 +1,22 @@
+using DemoApp.Features.Room.Experiments;
+
+namespace DemoApp.Features.Room.Desk;
+
+/// <summary>Brings the desk up to date for a presenter's call, and words it.</summary>
+internal sealed class DeskObserver(DeskService desk, ExperimentFollower follower, ExperimentObserver experiments)
+{
+    /// <summary>The console asks right after the feed has changed, so the response must not be older than the feed.</summary>
+    public void Refresh()
+    {
+        desk.Attend();
+        follower.Follow();
+    }
+
+    public DeskView Describe()
+    {
+        var view = desk.State is { Round: var round } state
+            ? DeskView.From(state, slide => experiments.Describe(new(slide, round.Cluster), round.FindSample))
+            : new();
+        return view with { HasWaits = desk.Kept is { Sent.IsEmpty: false } };
+    }
+}
