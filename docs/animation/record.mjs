@@ -32,7 +32,7 @@ await withConsole({ viewport: { width: 1440, height: 900 }, deviceScaleFactor: 0
 
   /** Shows which button is pressed, because a screenshot has no pointer. @param {string} name */
   async function press(name) {
-    const button = page.locator(".guide-next").getByRole("button", { name });
+    const button = page.locator(".guide-action").getByRole("button", { name });
     await button.focus();
     await page.keyboard.press("Shift");
     await capture(1200);
@@ -44,9 +44,9 @@ await withConsole({ viewport: { width: 1440, height: 900 }, deviceScaleFactor: 0
   await capture(1500);
   await press("Break");
   await until("lost all 3 Redis pods", 2);
-  await until("It may stay down until somebody repairs it", 2.5);
+  await until("Try a plain client", 2.5);
   await press("Fail over");
-  await until("but its shop works", 2.5);
+  await until("The shop is back", 2.5);
   await press("Repair");
   await until("shop downtime", 4);
 

@@ -22,6 +22,8 @@ public sealed class GuideButtonTests
         await Expect(Button("Start the talk")).ToBeEnabledAsync();
         Assert.DoesNotContain("KUBECONFIG", (await lab.PageAsync("/admin")).Body, StringComparison.Ordinal);
         await CheckAsync("Break", "Break demo-clustera");
+        await Button("works").ClickAsync();
+        await Expect(Button("works")).ToHaveAttributeAsync("aria-pressed", "true");
         await axe.CheckAsync(console, "start");
 
         await using var cordon = await Cordon.CreateAsync(lab);
@@ -30,19 +32,35 @@ public sealed class GuideButtonTests
         await CheckAsync("Break", "Breaking demo-clustera …");
 
         await cordon.LiftAsync();
-        await CheckAsync("Watch", "Fail over to demo-clusterb");
+        await CheckAsync("Watch", "Try a plain client");
+        await Expect(filled).ToBeFocusedAsync();
+        await Expect(console.Locator("#caption")).ToContainTextAsync("You predicted “works”. The shop timed out");
         await CheckFailPageAsync("504");
+        await TryAsync("With the defaults, your request waits", "Watch", "Add a timeout");
+        await TryAsync("With a timeout, your request waits", "Watch", "Fail over to demo-clusterb");
+        await axe.CheckAsync(console, "slide");
+        await Button("all").ClickAsync();
+        await Expect(console.Locator("#view-overview")).ToBeVisibleAsync();
         await filled.ClickAsync();
-        await CheckAsync("Fail over", "Repair demo-clustera");
+        await CheckAsync("Fail over", "Open ten connections");
+        await TryAsync("10 connections", "Fail over", "Add hedging");
+        await TryAsync("10 requests", "Fail over", "Repair demo-clustera");
+        await console.Locator("button.entry", new() { HasText = "Watch" }).ClickAsync();
+        await Expect(console.Locator(".entry-note:visible")).ToContainTextAsync("With a timeout, your request waits");
         await filled.ClickAsync();
         await Expect(console.Locator("#ending")).ToContainTextAsync("shop downtime");
         await CheckAsync("The ending", "Next: Lose one pod");
+        var takeHome = await console.RunAndWaitForPopupAsync(() => console.GetByText("Your page to take home").ClickAsync());
+        await Expect(takeHome.Locator("body")).ToContainTextAsync("You predicted “all”. Some got a reply");
+        await Expect(takeHome.Locator("body")).ToContainTextAsync("With a timeout, you waited");
+        await Expect(takeHome.Locator("body")).ToContainTextAsync("Over ten connections, you got");
+        await takeHome.CloseAsync();
         await Button("Break it again, prepared").ClickAsync();
         await Expect(filled).ToHaveTextAsync("Play this lesson");
         Assert.DoesNotContain(await lab.OperationsAsync(), operation => $"{operation!["kind"]}" == "lesson");
 
         await console.ClusterAction("Break").ClickAsync();
-        await Expect(filled).ToHaveTextAsync("Repair demo-clustera");
+        await Expect(console.Locator(".guide-button")).ToHaveTextAsync("Repair demo-clustera");
         await console.StartOverAsync();
         await Expect(Button("Start the talk")).ToBeEnabledAsync();
         await Expect(filled).ToHaveTextAsync("Break demo-clustera");
@@ -59,6 +77,14 @@ public sealed class GuideButtonTests
         {
             await Expect(filled).ToHaveTextAsync(button);
             await Expect(console.Locator(".entries [aria-current]")).ToHaveTextAsync(entry);
+        }
+
+        async Task TryAsync(string headline, string entry, string nextButton)
+        {
+            await filled.ClickAsync();
+            await Expect(console.Locator(".slide-headline")).ToContainTextAsync(headline);
+            await CheckAsync(entry, nextButton);
+            Assert.Empty(await console.FindFaultsAsync());
         }
 
         async Task CheckFailPageAsync(string status)

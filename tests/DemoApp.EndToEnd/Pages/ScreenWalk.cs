@@ -33,7 +33,7 @@ public sealed class ScreenWalk : IAsyncDisposable
         ],
         [nameof(Outages_AtADesk_ReachEachScene)] =
         [
-            "desk-break", "desk-watch", "desk-fail-over", "desk-ending", "desk-run", "desk-lesson", "desk-lesson-result",
+            "desk-break", "desk-watch", "desk-question", "desk-fail-over", "desk-ending", "desk-run", "desk-lesson", "desk-lesson-result",
             "network-fault", "network-fault-ending",
         ],
         [nameof(EmergencyStop_AndThenADrill_ReachTheirScenes)] = ["emergency-stop", "drill"],
@@ -56,7 +56,7 @@ public sealed class ScreenWalk : IAsyncDisposable
     private SceneRecorder recorder = null!;
     private IPage console = null!, stage = null!, phone = null!;
 
-    private ILocator Filled => console.Locator(".guide-button:visible");
+    private ILocator ActButton => console.Locator(".guide-button:visible");
 
     [Fact]
     public async Task Talk_WithAnAttendee_ReachesEachScene()
@@ -223,7 +223,8 @@ public sealed class ScreenWalk : IAsyncDisposable
         await OpenAsync(await DemoProgram.StartAsync("0.05", "--Lab:Clusters=4"));
 
         await Browsers.PressAsync(console, "Break demo-clustera");
-        await Expect(Filled).ToContainTextAsync("Fail over");
+        await Expect(ActButton).ToContainTextAsync("Fail over");
+        await Expect(console.Locator("#caption")).ToContainTextAsync("The shop timed out");
         await RecordAsync("four-clusters-watch", shop: "Silent");
         AssertFinished();
     }
@@ -239,6 +240,7 @@ public sealed class ScreenWalk : IAsyncDisposable
         await OpenAsync(program);
 
         redis.Signal(Signals.Stop);
+        await Expect(Button("Try a plain client")).ToBeVisibleAsync();
         await RecordAsync("plain-redis-silent", shop: "Silent");
         redis.Signal(Signals.Kill);
         await RecordAsync("plain-redis-refused", shop: "Down");
@@ -300,7 +302,7 @@ public sealed class ScreenWalk : IAsyncDisposable
         await Browsers.PressAsync(console, "Start the talk");
         await RecordActAsync("Healthy", "Press forward", shop: "Serving");
         await RecordQuestionAsync("ask-pods", answer: "works");
-        await Filled.ClickAsync();
+        await ActButton.ClickAsync();
         await RecordActAsync("Break", "Waiting for the pods", shop: "Down");
         await cordon.LiftAsync();
 
@@ -309,17 +311,17 @@ public sealed class ScreenWalk : IAsyncDisposable
         await RecordSlideAsync("defaults", "[data-current]");
         await RecordSlideAsync("timeout", "[data-current]");
         await RecordQuestionAsync("ask-connections", answer: "some");
-        await Filled.ClickAsync();
+        await ActButton.ClickAsync();
 
         await RecordActAsync("Fail over", "Press forward", shop: "Serving");
         await RecordSlideAsync("one-connection", ".connections-phones");
         await RecordSlideAsync("result-connections", "[data-current]");
         await RecordSlideAsync("hedging", ".connections-phones");
-        await Filled.ClickAsync();
+        await ActButton.ClickAsync();
 
         await RecordActAsync("Repair", "Press forward", shop: "Serving");
-        await Filled.ClickAsync();
-        await Expect(Filled).ToHaveTextAsync($"Next: {Lessons[0]}");
+        await ActButton.ClickAsync();
+        await Expect(ActButton).ToHaveTextAsync($"Next: {Lessons[0]}");
         await RecordEndingAsync("talk-takeaways");
 
         foreach (var (index, lesson) in Lessons.Index())
@@ -375,18 +377,26 @@ public sealed class ScreenWalk : IAsyncDisposable
             "the application in the list", () => lab.PageAsync("/api/v1/applications"),
             page => page.Body.Contains("orders-service", StringComparison.Ordinal));
         await using var cordon = await Cordon.CreateAsync(lab);
+        await Button("works").ClickAsync();
         await Browsers.PressAsync(console, "Break demo-clustera");
         await Expect(stage.Locator("#headline")).ToContainTextAsync("no quorum");
         await RecordAsync("desk-break", shop: "Down");
         await cordon.LiftAsync();
 
-        await Expect(Filled).ToHaveTextAsync("Fail over to demo-clusterb");
+        await Expect(ActButton).ToHaveTextAsync("Fail over to demo-clusterb");
+        await Expect(console.Locator("#caption")).ToContainTextAsync("You predicted");
         await RecordAsync("desk-watch", shop: "Silent");
-        await Filled.ClickAsync();
-        await Expect(Filled).ToHaveTextAsync("Repair demo-clustera");
+        await Button("Try a plain client").ClickAsync();
+        await Button("Add a timeout").ClickAsync();
+        await Button("some").ClickAsync();
+        await Expect(Button("some")).ToHaveAttributeAsync("aria-pressed", "true");
+        await RecordAsync("desk-question", shop: "Silent");
+        await ActButton.ClickAsync();
+        await Expect(ActButton).ToHaveTextAsync("Repair demo-clustera");
+        await Expect(Button("Open ten connections")).ToBeVisibleAsync();
         await RecordAsync("desk-fail-over", shop: "Serving");
-        await Filled.ClickAsync();
-        await Expect(Filled).ToHaveTextAsync($"Next: {Lessons[0]}");
+        await ActButton.ClickAsync();
+        await Expect(ActButton).ToHaveTextAsync($"Next: {Lessons[0]}");
         await RecordEndingAsync("desk-ending");
         await recorder.RecordAsync("desk-run");
         await PlayAsync(Lessons[0], "desk-lesson");
@@ -396,9 +406,10 @@ public sealed class ScreenWalk : IAsyncDisposable
     private async Task CauseANetworkFaultAsync()
     {
         await lab.DoAsync("""{"kind":"fault","clusters":["demo-clustera"],"fault":"silent"}""");
-        await Expect(Filled).ToHaveTextAsync("End fault in demo-clustera");
+        await Expect(ActButton).ToHaveTextAsync("End fault in demo-clustera");
+        await Expect(Button("Try a plain client")).ToBeVisibleAsync();
         await RecordAsync("network-fault", shop: "Silent");
-        await Filled.ClickAsync();
+        await ActButton.ClickAsync();
         await Expect(console.Locator(".guide-figures")).ToContainTextAsync("shop downtime");
         await RecordEndingAsync("network-fault-ending");
     }

@@ -55,7 +55,7 @@ async ({ mayScroll, opensFolds }) => {
       if (overflowX === "visible" || display === "contents") continue;
       const frame = parent.getBoundingClientRect();
       // The guide's filled button is the exception: nobody may have to scroll to it.
-      canScroll ||= parent.matches(`${MAY_SCROLL}, ${MAY_SCROLL_IF_CROWDED}`) && !element.closest(".guide-button");
+      canScroll ||= parent.matches(`${MAY_SCROLL}, ${MAY_SCROLL_IF_CROWDED}`) && !element.closest(".guide-button, .experiment-button");
       // On a phone, a wide table scrolls in its own box.
       const mayBeWider = mayScroll && parent.matches(".table-scroll, .prompt, .terminal td");
       isCut ||= (!mayBeWider && !isWithinX(seen, frame)) || (!canScroll && !isWithinY(seen, frame));

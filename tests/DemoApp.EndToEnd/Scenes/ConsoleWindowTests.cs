@@ -70,7 +70,7 @@ public sealed class ConsoleWindowTests(SceneFixture scenes)
         async Task<double> MeasureAsync(Window window, double zoom)
         {
             await console.ResizeAsync(new((int)(window.Width / zoom), (int)(window.Height / zoom)));
-            var advice = console.Page.Locator(".guide-advice");
+            var advice = console.Page.Locator("#caption > p");
             return zoom * await advice.EvaluateAsync<double>("text => parseFloat(getComputedStyle(text).fontSize)");
         }
     }
@@ -207,7 +207,9 @@ public sealed class ConsoleWindowTests(SceneFixture scenes)
             await console.AdvanceAsync(seconds: 5);
         }
 
-        Assert.Equal(["A replica brings the shop back.", "The outage is over."], await console.Page.EvaluateAsync<string[]>("() => said"));
+        Assert.Equal(
+            ["The shop is back. A plain client may not be.", "The outage is over."],
+            await console.Page.EvaluateAsync<string[]>("() => said"));
     }
 
     private static Task<string> ReadPartsAsync(ScenePage console) => console.Page.EvaluateAsync<string>(

@@ -12,9 +12,11 @@ public sealed class GuideRoomTests(SceneFixture scenes)
     private static readonly LocatorAssertionsToBeInViewportOptions Whole = new() { Ratio = 0.99f };
 
     [Theory]
-    [InlineData("start", "Break demo-clustera | The same with kubectl | Lessons and more | Start the talk")]
-    [InlineData("desk-watch", "Fail over to demo-clusterb | The same with kubectl | Lessons and more | Start over")]
-    [InlineData("desk-ending", "Next: Lose one pod | Replay | Report | Lessons and more | Start over")]
+    [InlineData("start",
+        "works | is refused | times out | Break demo-clustera | The same with kubectl | Lessons and more | Start the talk")]
+    [InlineData("desk-watch", "Try a plain client | Fail over to demo-clusterb | The same with kubectl | Lessons and more | Start over")]
+    [InlineData("desk-ending",
+        "Your page to take home | Go deeper with kubectl | Next: Lose one pod | Replay | Report | Lessons and more | Start over")]
     [InlineData("desk-lesson", "Lose one pod … | Cancel | Connect kubectl | Lessons and more | Start over")]
     [InlineData("talk-watch", "Next slide | Next act | Notes and more | Pause")]
     [InlineData("talk-takeaways", "Next: Lose one pod | Replay | Report | Lessons and more | Start over")]
@@ -28,7 +30,7 @@ public sealed class GuideRoomTests(SceneFixture scenes)
     }
 
     [Theory]
-    [InlineData("start desk-break desk-watch desk-fail-over")]
+    [InlineData("start desk-break desk-watch desk-question desk-fail-over")]
     [InlineData("talk-healthy talk-break talk-watch talk-fail-over talk-repair")]
     public async Task DiagramAndControls_FromTheFirstStepToTheRepair_KeepTheirPlaces(string run)
     {

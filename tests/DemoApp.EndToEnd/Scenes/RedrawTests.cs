@@ -33,7 +33,7 @@ public sealed class RedrawTests(SceneFixture scenes)
         var first = await ReadEdgesAsync();
         List<string> focused = [];
 
-        foreach (var scene in (string[])["desk-break", "desk-watch", "desk-fail-over", "desk-ending"])
+        foreach (var scene in (string[])["desk-break", "desk-watch", "desk-question", "desk-fail-over", "desk-ending"])
         {
             await console.ShowAsync(scene);
             focused.Add(await console.Page.EvaluateAsync<string>("() => document.activeElement.innerText"));
@@ -41,7 +41,9 @@ public sealed class RedrawTests(SceneFixture scenes)
             Assert.Equal(first, await ReadEdgesAsync(), (before, now) => Math.Abs(before - now) < 1);
         }
 
-        Assert.Equal(["Breaking demo-clustera …", "Fail over to demo-clusterb", "Repair demo-clustera", "Next: Lose one pod"], focused);
+        Assert.Equal(
+            ["Breaking demo-clustera …", "Try a plain client", "Fail over to demo-clusterb", "Open ten connections", "Next: Lose one pod"],
+            focused);
 
         Task<double[]> ReadEdgesAsync() => console.Page.Locator(parts)
             .EvaluateAllAsync<double[]>("parts => parts.flatMap(part => Object.values(part.getBoundingClientRect().toJSON()))");

@@ -66,6 +66,8 @@ internal static class Screens
         .. Slides.SelectMany(slide => (Screen[])[new(Console, $"talk-{slide}"), new(Stage, $"talk-{slide}")]),
         .. OnConsoleAndStage.SelectMany(scene => (Screen[])[new(Console, scene), new(Stage, scene)]),
         new(Console, "rehearsal"), new(Console, "desk-break"), new(Console, "desk-fail-over"), new(Console, "talk-questions"),
+        new(Console, "desk-question"), new(Console, "desk-ending", "present-it", page => page.Button("Present it").ClickAsync()),
+        new(Console, "desk-fail-over", "watch", page => page.Page.Locator("button.entry", new() { HasText = "Watch" }).ClickAsync()),
         new(Console, "start", "lesson-selected", page => page.Button("Break it again, prepared").ClickAsync()),
         .. from form in (string[])["Break", "Fail over", "Repair", "Reset", "Scale"]
            select new Screen(Console, "start", $"form-{ToFileName(form)}", page => page.Page.OpenFormAsync(form)),

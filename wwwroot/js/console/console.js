@@ -4,9 +4,11 @@ import { subscribe } from "../shared/live.js";
 import { onUnauthorized, whoAmI } from "../shared/api.js";
 import { waitSentence } from "../shared/ending.js";
 import { followCaption } from "../shared/room-caption.js";
+import { requestReload } from "../shared/root.js";
 import { createConnection } from "./common/connection.js";
 import { orReload } from "./common/lazy.js";
 import { createGuide } from "./guide/guide.js";
+import { isAtDesk } from "./guide/model.js";
 import { createHeader } from "./header/console-header.js";
 import { forgetOn, sessionEnded } from "./header/session.js";
 import { createStop } from "./header/stop.js";
@@ -69,6 +71,8 @@ function currentFeed() {
 function show() {
   const feed = currentFeed();
   if (feed === null) return;
+  // The server renders a team's guide into the page, and may have restarted with or without that team.
+  if (Boolean(feed.progress) !== Boolean(byId("guide").dataset.handout)) requestReload("retry");
   header.showFeed(feed);
   stop.show(feed);
   operations.show(feed);
@@ -83,7 +87,8 @@ function tick() {
   const ending = feed.outage.screen === "Live" ? null : feed.outage.ending ?? null, report = overview.showEnding(ending);
   const room = { ...follow(feed), ending, waits: ending === null ? "" : waitSentence(report, ending), now };
   const speaker = presenter?.controls?.speaker() ?? null, isOnTop = placeOf(byId("guide")) === "top";
-  const model = guide.show(feed, room, { isPresenter: signedIn, speaker, isOnTop, report, lost });
+  const desk = presenter?.desk?.follow(feed, isAtDesk(feed, room));
+  const model = guide.show(feed, room, { isPresenter: signedIn, speaker, desk, isOnTop, report, lost });
   // A presenter sees each result at its button, and a strip has no room for the list.
   const operationsHost = byId(signedIn || isOnTop ? "view-events" : "reader-operations");
   if (operations.element.parentElement !== operationsHost) operationsHost.prepend(operations.element);

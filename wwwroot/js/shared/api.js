@@ -107,6 +107,16 @@ export async function sendAnswer(question, answer) {
   return call(`/api/v1/predictions/${encodeURIComponent(question)}`, json({ answer }));
 }
 
+/** @param {string} question @param {string} answer @returns {Call<import("../../../tests/checks/types/api.js").Desk>} */
+export function sendDeskAnswer(question, answer) {
+  return call(`/api/v1/desk/predictions/${encodeURIComponent(question)}`, json({ answer }));
+}
+
+/** Resolves when the slide's requests have ended. @param {string} slide @returns {ReturnType<typeof sendDeskAnswer>} */
+export function sendDeskRequests(slide) {
+  return call(`/api/v1/desk/slides/${encodeURIComponent(slide)}`, { method: "POST" });
+}
+
 /** Moves a team that has tried the ten clients on to the repair. The feed brings the new step. @returns {Call<unknown>} */
 export function moveTeamOn() {
   return call("/api/v1/progress/next", { method: "POST" });

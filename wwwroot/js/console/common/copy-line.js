@@ -21,9 +21,14 @@ export function showCopyLines(parent, commands, label, visible = 2) {
   parent.replaceChildren(...boxes, el("details.copy-more", { open }, summary, el("div.copy-lines", {}, ...rest)));
 }
 
-/** Gives each word its own box, so that a line never breaks inside --patch. @param {string} command */
+/** Gives each word its own box, so that a line never breaks inside --patch. JSON breaks between its fields. @param {string} command */
 export function wordBoxes(command) {
-  return command.split(" ").flatMap((word, i) => [i > 0 ? " " : "", el("span", {}, word)]);
+  return command.split(" ").flatMap((word, i) => [i > 0 ? " " : "", el("span", {}, ...withBreaks(word))]);
+}
+
+/** @param {string} word */
+function withBreaks(word) {
+  return word.split(/(?<=[,:])(?=["{[])/).flatMap((part, i) => (i > 0 ? [el("wbr"), part] : [part]));
 }
 
 /** @param {string} command @param {string} label */

@@ -12,6 +12,8 @@ import { currentAct, isActiveStory } from "../../shared/story.js";
  * @typedef {object} Choices
  * @property {Panel | null} panel
  * @property {string | null} lesson the id of the lesson whose text was asked for
+ * @property {string | null} act the id of a ticked act that somebody wants to read again
+ * @property {string | null} slide the experiment whose button was pressed last at a desk
  * @property {string | null} teamStep the id of a step that somebody wants to read, although the team is at another
  * @property {string | null} changedQuestion the id of a team's question that somebody wants to answer again
  * @property {boolean} hasDialog whether a plan waits for its confirmation
@@ -22,7 +24,8 @@ import { currentAct, isActiveStory } from "../../shared/story.js";
 
 /** @type {Choices} */
 export const NO_CHOICES = {
-  panel: null, lesson: null, teamStep: null, changedQuestion: null, hasDialog: false, position: "", failedAt: 0, hasSeenRehearsal: false,
+  panel: null, lesson: null, act: null, slide: null, teamStep: null, changedQuestion: null, hasDialog: false, position: "", failedAt: 0,
+  hasSeenRehearsal: false,
 };
 
 /**
@@ -36,7 +39,7 @@ export function updateChoices(choices, feed, { story, isOnTop }) {
   const position = feed.progress?.step ?? `${screen} ${guide?.current} ${act}`;
   const next = { ...choices, position, failedAt: Math.max(choices.failedAt, ...failureTimes(feed)) };
   if (next.position !== choices.position) {
-    next.lesson = next.teamStep = next.changedQuestion = null;
+    next.lesson = next.act = next.slide = next.teamStep = next.changedQuestion = null;
     // A form is kept for whoever fills it in, unless it hides the lines or the button of a talk.
     if (next.panel === "more" || act !== null || isFinale(feed)) next.panel = null;
   }
@@ -45,13 +48,17 @@ export function updateChoices(choices, feed, { story, isOnTop }) {
   if (isActiveStory(story)) next.hasSeenRehearsal = Boolean(story?.story.rehearsal);
 
   if (!guide?.offersStory) {
-    // The foot offers the four uses only while a talk can start.
-    if (next.panel !== "more" && next.panel !== "other") next.panel = null;
+    if (!offersUses(feed) && next.panel !== "more" && next.panel !== "other") next.panel = null;
   } else if (next.hasSeenRehearsal) {
     next.hasSeenRehearsal = false;
     if (story?.story.verdict.length) next.panel = "checklist";
   }
   return next;
+}
+
+/** The foot offers the four uses while a talk can start, and at a desk's ending. @param {Pick<Feed, "outage">} feed */
+export function offersUses({ outage: { guide, screen } }) {
+  return Boolean(guide?.offersStory) || screen === "Ending";
 }
 
 /** A failure that kubectl causes has no operation, and one that the database survives has no incident. @param {Feed} feed */

@@ -26,12 +26,17 @@ import { closeFolds, revealAct } from "./reveal.js";
 /** @typedef {{ onChoice: (choice: Partial<import("./choices.js").Choices>) => void }} Handlers */
 /** @typedef {Handlers & { onSlide: (slide: string | null) => void }} TalkHandlers */
 
-/** @param {Hosts} hosts @param {TalkHandlers} handlers @param {{ ask: () => unknown, current: () => Audience | null }} audience */
-export function createGuideControls(hosts, { onChoice, onSlide }, audience) {
+/**
+ * @param {Hosts} hosts
+ * @param {TalkHandlers} handlers
+ * @param {{ ask: () => unknown, current: () => Audience | null }} audience
+ * @param {Record<"element" | "error", HTMLElement>} desk Its buttons stand above the next act's.
+ */
+export function createGuideControls(hosts, { onChoice, onSlide }, audience, desk) {
   const { dataset } = hosts.guide, notes = JSON.parse(dataset.notes ?? "{}"), explanations = JSON.parse(dataset.explanations ?? "[]");
   const slideTable = readSlideTable();
   const dialog = createActionDialog({ onToggle: (hasDialog) => onChoice({ hasDialog }) });
-  const talk = createTalkView({ notes, onCommand: tell }), next = createNextAction({ onPress });
+  const talk = createTalkView({ notes, onCommand: tell }), next = createNextAction({ onPress, desk });
   const commands = createCommands(dataset.kubeconfig);
   const foot = createFoot({ onAction: startAction, onCommand: tell, onChoice, explanations });
   const clicker = createStoryClicker(), lessons = createLessonClicker(), invitation = followInvitation(), arrivals = createArrivals();
@@ -46,6 +51,8 @@ export function createGuideControls(hosts, { onChoice, onSlide }, audience) {
 
   /** Resolves when the page shows the effect: the operation, or the dialog. @param {Action} action */
   async function startAction(action) {
+    // The overview shows what an act does.
+    onChoice({ slide: null });
     await arrivals.waitFor(await dialog.start(action));
   }
 
@@ -122,6 +129,7 @@ export function createGuideControls(hosts, { onChoice, onSlide }, audience) {
 
   return {
     startAction,
+    button: next.button,
     /** @param {{ id: string }} entry */
     reopen: ({ id }) => send(id === "ending" ? closeLesson() : showLessonResult(id)),
     speaker,

@@ -4,10 +4,10 @@ import { el, keyed, setNotice, setText } from "../../shared/dom.js";
 import { setPress } from "../common/buttons.js";
 
 /**
- * `reopens` says whether the server can show a done entry's result again.
+ * `reopens` says whether the server can show a done entry's result again, and `rereads` whether a done act opens as a note.
  * @typedef {{ id: string, title: string, isDone: boolean }} Entry
  * @typedef {{ steps: Entry[], lessons: Entry[], open?: string | null, note?: { id: string, text: string } | null,
- *   reopens?: boolean, reportId?: string }} Entries
+ *   reopens?: boolean, rereads?: boolean, reportId?: string }} Entries
  */
 /** @import { GuideModel } from "./model.js" */
 
@@ -41,8 +41,8 @@ export function createEntryList(host, { panel, links, onSelect }) {
       const { open, note } = entries, isFolded = mode === "finale" && openPanel !== "more";
       const focused = document.activeElement, all = [...entries.steps, ...entries.lessons];
       const items = [
-        ...keyed(steps, entries.steps.map(({ id }) => id), (id) => createItem(id === "ending" || mode === "team")),
-        ...keyed(lessons, entries.lessons.map(({ id }) => id), () => createItem(true)),
+        ...keyed(steps, entries.steps.map(({ id }) => id), () => createItem()),
+        ...keyed(lessons, entries.lessons.map(({ id }) => id), () => createItem()),
       ].map(({ node }) => node);
       fold.hidden = !isFolded;
       if (isFolded && list.parentElement !== fold) fold.append(list);
@@ -51,7 +51,9 @@ export function createEntryList(host, { panel, links, onSelect }) {
       lessonsHeading.hidden = entries.lessons.length === 0;
 
       all.forEach((entry, i) => {
-        const [row, below] = items[i].children, [tick, title] = row.children, isOpen = entry.id === open;
+        const isSelectable = i >= entries.steps.length || entry.id === "ending" || mode === "team" || (entry.isDone && entries.rereads);
+        const row = setRow(items[i], Boolean(isSelectable)), [tick, title] = row.children, below = items[i].children[1];
+        const isOpen = entry.id === open;
         items[i].toggleAttribute("data-done", entry.isDone);
         items[i].toggleAttribute("data-open", isOpen);
         setText(tick, entry.isDone ? "✓" : "");
@@ -73,9 +75,16 @@ export function createEntryList(host, { panel, links, onSelect }) {
   };
 }
 
-/** @param {boolean} isSelectable */
-function createItem(isSelectable) {
+function createItem() {
+  return el("li", {}, el("p"), el("p.entry-note", { hidden: true }));
+}
+
+/** Returns the item's row, which is a button only while it can be selected. @param {HTMLElement} item @param {boolean} isSelectable */
+function setRow(item, isSelectable) {
+  const shown = item.children[0];
+  if (shown.matches(isSelectable ? "button.entry" : "p.entry")) return shown;
   const row = isSelectable ? el("button.entry", { type: "button" }) : el("p.entry");
   row.append(el("span.entry-tick"), " ", el("span"));
-  return el("li", {}, row, el("p.entry-note", { hidden: true }));
+  shown.replaceWith(row);
+  return row;
 }

@@ -5,6 +5,7 @@ import { setPress } from "../common/buttons.js";
 import { controls } from "../common/connection.js";
 import { createOtherActions } from "../operations/other-actions.js";
 import { createStartPanel } from "../talk/start-panel.js";
+import { offersUses } from "./choices.js";
 import { createUses } from "./uses.js";
 
 /** @import { Action } from "../../../../tests/checks/types/api.js" */
@@ -54,8 +55,8 @@ export function createFoot({ onAction, onCommand, onChoice, explanations }) {
       setText(pause, toggle === "resume" ? "Resume" : "Pause");
       setPress(pause, toggle && (() => onCommand(toggle)));
 
-      uses.show(panel, { isOffered: offersStory && !isStrip && panel !== "other", hasDrills: feed.mode === "lab" });
-      start.panel.hidden = panel !== "present" && panel !== "checklist";
+      uses.show(panel, { isOffered: offersUses(feed) && !isStrip && panel !== "other", offersStory, hasDrills: feed.mode === "lab" });
+      start.panel.hidden = !offersStory || (panel !== "present" && panel !== "checklist");
       start.notes.hidden = start.buttons.hidden = !offersStory || panel === "other";
       if (offersStory) start.show(feed, { filled, invitation });
       else start.clear();

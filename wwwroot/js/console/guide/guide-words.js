@@ -6,7 +6,9 @@ import { isStarting } from "../../shared/words.js";
 /** @import { Browser, Room } from "./model.js" */
 /**
  * Only a screen reader gets hidden words. `result` is where an ending's or a lesson's figures are.
- * @typedef {{ headline: string, text: string, advice?: string, result?: "guide" | "overview" | null, isHidden?: boolean }} Words
+ * `prompt` is a desk's question, or says what its experiment is for.
+ * @typedef {{ headline: string, text: string, advice?: string, prompt?: string, result?: "guide" | "overview" | null,
+ *   isHidden?: boolean, offersTakeHome?: boolean }} Words
  */
 
 /** @param {Feed} feed @param {Room} room @param {{ preview?: GuideEntry | null, advice?: string }} offered @returns {Words} */

@@ -22,11 +22,16 @@ export function createGuide(hosts, { onChange, onReopen }) {
   const toOverview = el("a.to-overview", { href: "#overview", hidden: true }, "Show the result in Overview");
   const replay = el("a.quiet-link", { target: "_blank" }, "Replay"), open = el("a.quiet-link", { target: "_blank" }, "Report");
   const links = el("span.run-links", { hidden: true }, replay, open);
+  const prompt = el("p.guide-prompt", { id: "guide-question" });
+  const toTakeHome = el("a", { href: rooted("/takeaways"), target: "_blank" }, "Your page to take home");
+  const toHandout = el("button.text-button", { type: "button", onclick: openHandout }, "Go deeper with kubectl");
+  const onward = el("p.guide-onward", { hidden: true }, toTakeHome, " ", toHandout);
   const caption = el("div", { id: "caption" }, title, text, figures), controls = el("div", { id: "act" });
-  const panel = el("div.entry-panel", {}, el("div.guide-words", {}, caption, toOverview, advice), controls);
+  const panel = el("div.entry-panel", {}, el("div.guide-words", {}, caption, toOverview, advice, prompt, onward), controls);
   const list = createEntryList(hosts.entries, { panel, links, onSelect }), reader = createReader(hosts.reader);
   const [headline, failure] = hosts.announcements.children;
   const handout = hosts.guide.dataset.handout ? JSON.parse(hosts.guide.dataset.handout) : undefined;
+  const explanations = JSON.parse(hosts.guide.dataset.explanations ?? "[]");
   let choices = NO_CHOICES;
   /** A presenter's or a team's controls, which load after the sign-in. @type {{ show: (model: GuideModel) => void } | null} */
   let signedIn = null;
@@ -37,9 +42,16 @@ export function createGuide(hosts, { onChange, onReopen }) {
     onChange();
   }
 
+  /** The panel takes the pressed button's place, so the focus moves to its use. */
+  function openHandout() {
+    choose({ panel: "teach" });
+    /** @type {HTMLElement | null} */ (hosts.guide.querySelector(".use[aria-current]"))?.focus({ preventScroll: true });
+  }
+
   /** @param {Entry} entry @param {GuideModel} model */
   function onSelect(entry, { mode, entries }) {
     if (mode === "team") return choose({ teamStep: entry.id === choices.teamStep ? null : entry.id });
+    if (entry.id !== "ending" && entries.steps.includes(entry)) return choose({ act: entry.id === choices.act ? null : entry.id });
     const hasResult = entries.reopens && entry.isDone, isLesson = entries.lessons.includes(entry);
     if (hasResult) onReopen(entry);
     return choose({ lesson: isLesson && !hasResult && entry.id !== choices.lesson ? entry.id : null });
@@ -59,11 +71,14 @@ export function createGuide(hosts, { onChange, onReopen }) {
   }
 
   /** @param {GuideModel} model */
-  function showWords({ words, announcement, isStale }) {
+  function showWords({ mode, words, announcement, isStale }) {
     setText(title, words.headline);
     title.hidden = words.headline === "";
     setSentence(text, words.text);
     setSentence(advice, words.advice);
+    setSentence(prompt, words.prompt);
+    onward.hidden = !words.offersTakeHome;
+    toHandout.hidden = mode !== "desk";
     figures.hidden = words.result !== "guide";
     toOverview.hidden = words.result !== "overview";
     caption.classList.toggle("stale", isStale);
@@ -89,7 +104,7 @@ export function createGuide(hosts, { onChange, onReopen }) {
       choices = updateChoices(choices, feed, { story: room.story, isOnTop: browser.isOnTop });
       if (browser.isOnTop && choices.failedAt > failedAt) closeFolds(hosts.guide);
       const answers = readAnswers(feed.progress?.predictions ?? []);
-      const model = guideOf(feed, room, { ...browser, choices, handout, answers });
+      const model = guideOf(feed, room, { ...browser, choices, handout, answers, explanations });
       view(model);
       return model;
     },

@@ -2,7 +2,7 @@
 // Turns the feed and this browser's choices into what the guide shows. Each mode has its own model, and this file chooses one. Pure.
 import { isFinale } from "../../shared/lessons.js";
 import { isActiveStory } from "../../shared/story.js";
-import { deskGuideOf, previewOf, visitorGuideOf } from "./desk-model.js";
+import { deskGuideOf, plainGuideOf, previewOf, visitorGuideOf } from "./desk-model.js";
 import { finaleGuideOf, talkGuideOf } from "./talk-model.js";
 import { teamGuideOf } from "./team-model.js";
 
@@ -22,6 +22,8 @@ import { teamGuideOf } from "./team-model.js";
  * @property {import("./choices.js").Choices} choices
  * @property {boolean} isPresenter
  * @property {import("../talk/script.js").Speaker | null} speaker null until the presenter's controls have loaded
+ * @property {import("../desk/desk.js").DeskState} [desk] Only a presenter outside a team has it.
+ * @property {import("../operations/explanations.js").Explanation[]} [explanations]
  * @property {import("./team-model.js").HandoutStep[]} [handout] Only a team's lab has it.
  * @property {import("./team-answers.js").Answers} [answers] what it has answered to a team's questions
  * @property {boolean} isOnTop whether the guide lies above the view, because it has no room at its side
@@ -35,6 +37,7 @@ import { teamGuideOf } from "./team-model.js";
  * @property {import("./guide-words.js").Words} words
  * @property {import("./entry-list.js").Entries} entries
  * @property {import("./controls-model.js").Controls} [controls] Only a desk, a talk and its finale have them.
+ * @property {import("./desk-steps.js").DeskModel} [desk] the questions and experiments, outside a talk
  * @property {GuideEntry | null} [preview] the lesson that somebody at a desk reads before playing it
  * @property {import("./team-model.js").TeamControls} [team]
  */
@@ -50,10 +53,16 @@ export function guideOf(feed, room, browser) {
 function modeModelOf(feed, room, browser) {
   const { guide } = feed.outage;
   if (feed.progress && browser.handout) return teamGuideOf(feed, feed.progress, room, browser);
-  if (!guide || !browser.isPresenter) return visitorGuideOf(feed, room, browser);
+  if (!browser.isPresenter) return visitorGuideOf(feed, room, browser);
+  if (!guide) return plainGuideOf(feed, room, browser);
   if (room.story !== null && isActiveStory(room.story)) return talkGuideOf(feed, room.story, room, browser);
   if (isFinale(feed) && previewOf(feed, browser) === null) return finaleGuideOf(feed, guide, room, browser);
   return deskGuideOf(feed, guide, room, browser);
+}
+
+/** Whether a presenter's guide can have the desk's questions and experiments. @param {Feed} feed @param {Pick<Room, "story">} room */
+export function isAtDesk(feed, { story }) {
+  return !isActiveStory(story) && !isFinale(feed);
 }
 
 /** What a screen reader is told when it changes. Neither text has a clock in it. @param {Feed} feed @param {ModeModel} model */

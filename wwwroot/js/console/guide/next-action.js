@@ -12,8 +12,8 @@ import { createResultLine } from "../operations/result-line.js";
 /** An error is about one press. If DemoApp stays away, the console's banner says so. */
 const ERROR_MS = 5000;
 
-/** @param {{ onPress: (press: Press) => unknown }} options */
-export function createNextAction({ onPress }) {
+/** @param {{ onPress: (press: Press) => unknown, desk: Record<"element" | "error", HTMLElement> }} options */
+export function createNextAction({ onPress, desk }) {
   const label = el("span"), button = el("button.guide-button", { type: "button" }, label);
   const again = el("button.button-quiet", { type: "button" }, "Play it again");
   const previousSlide = el("button.button-quiet", { type: "button", "aria-label": "Back one slide" }, "Back");
@@ -23,7 +23,7 @@ export function createNextAction({ onPress }) {
   const cue = el("p.talk-instruction"), upcoming = el("p.talk-next.small.soft"), error = el("p.act-error", { role: "alert", hidden: true });
   const result = createResultLine(), steps = el("ol.steps"), limit = el("p.small");
   const progress = el("div.guide-progress", {}, steps, result.element);
-  const action = el("div.guide-action", {}, buttons, cue, error, upcoming);
+  const action = el("div.guide-action", {}, desk.element, buttons, cue, desk.error, error, upcoming);
   let errorTimer = 0;
 
   /** @param {GuideModel["feed"]} feed @param {Controls["progress"]} shown */
@@ -40,6 +40,7 @@ export function createNextAction({ onPress }) {
   }
 
   return {
+    button,
     elements: [action, progress, limit],
     /** Lights up the cue after a press that came too early. */
     highlightCue: () => highlight(cue),
@@ -66,7 +67,7 @@ export function createNextAction({ onPress }) {
       again.hidden = !replay;
       offer(again, replay && { action: replay });
       buttons.hidden = button.hidden && again.hidden;
-      action.hidden = buttons.hidden && !shown.cue;
+      action.hidden = buttons.hidden && desk.element.hidden && !shown.cue;
       setSentence(cue, shown.cue);
       setSentence(upcoming, shown.script?.upcoming);
       showProgress(feed, shown.progress);

@@ -15,13 +15,15 @@ export function createUses({ onSelect }) {
   const toTeach = createButton("Teach with it", "teach"), toTest = createButton("Test your service", "test");
   const others = el("div.other-uses", {}, toTeach, toTest);
   const toDrill = el("p", {}, el("a", { href: rooted("/drill") }, "Solve a drill yourself"), ", with kubectl.");
+  const present = createPanel("Present it", "speaker-notes.md",
+    paragraph("A talk shows this outage on a projector, and the room predicts it on their phones. Start over, and then start the talk."),
+    paragraph("To let phones in, restart DemoApp for a room:"),
+    command("demoapp --room"), explainDemoapp());
   const teach = createPanel("Teach with it", "workshop.md",
     paragraph("In 45 minutes, each team breaks a cluster with kubectl, fails over, and repairs it. Then it solves two drills, "
       + "in which the cause is hidden."),
-    paragraph("Each team has its own lab, whose guide checks its work. To see what a team sees, restart DemoApp with a team's name:"),
-    command("demoapp --team Ada"),
-    el("p.small.soft", {}, "In the checkout, ", el("code", {}, "demoapp"), " stands for ",
-      el("code.whole-words", {}, ...wordBoxes("dotnet run --project src/DemoApp --")), "."));
+    paragraph("A team's guide is the kubectl handout, and checks each command. To follow it yourself, restart DemoApp with a team's name:"),
+    command("demoapp --team Ada"), explainDemoapp());
   teach.append(toDrill);
   const test = createPanel("Test your service", "your-app.md",
     paragraph("DemoApp starts your service on a temporary Redis, takes that Redis away, and says whether the service recovers."),
@@ -35,12 +37,14 @@ export function createUses({ onSelect }) {
   return {
     /** The foot puts a use's own buttons beside the first two. */
     buttons: { toTry, toPresent, others },
-    panels: [teach, test],
-    /** @param {Panel | null} open @param {{ isOffered: boolean, hasDrills: boolean }} state */
-    show(open, { isOffered, hasDrills }) {
+    panels: [present, teach, test],
+    /** @param {Panel | null} open @param {{ isOffered: boolean, offersStory: boolean, hasDrills: boolean }} state */
+    show(open, { isOffered, offersStory, hasDrills }) {
       const current = { more: toTry, other: toTry, present: toPresent, checklist: toPresent, teach: toTeach, test: toTest }[open ?? "more"];
       for (const button of [toTry, toPresent, toTeach, toTest]) button.ariaCurrent = button === current ? "true" : null;
       toTry.hidden = toPresent.hidden = others.hidden = !isOffered;
+      // Where a talk can start, its own panel takes this one's place.
+      present.hidden = open !== "present" || offersStory;
       teach.hidden = open !== "teach";
       test.hidden = open !== "test";
       toDrill.hidden = !hasDrills;
@@ -51,6 +55,11 @@ export function createUses({ onSelect }) {
 /** @param {string} title @param {string} page @param {HTMLElement[]} content */
 function createPanel(title, page, ...content) {
   return el("div.guide-panel", { hidden: true }, el("h2", {}, title), ...content, nameManualPage(page));
+}
+
+function explainDemoapp() {
+  return el("p.small.soft", {}, "In the checkout, ", el("code", {}, "demoapp"), " stands for ",
+    el("code.whole-words", {}, ...wordBoxes("dotnet run --project src/DemoApp --")), ".");
 }
 
 /** @param {string} text */

@@ -34,6 +34,16 @@ export function explain(act, failure, clusters, explanations) {
 }
 
 /**
+ * Explains an act that is over. The shop's route may have changed since, so this says nothing that depends on it.
+ * @param {string} act
+ * @param {Failure | null} failure
+ * @param {Explanation[]} explanations
+ */
+export function explainPast(act, failure, explanations) {
+  return explanations.find((candidate) => candidate.failure === failure?.id)?.[/** @type {ExplainedAct} */ (act)]?.text ?? "";
+}
+
+/**
  * Returns the failure that a request would cause.
  * @param {OperationRequest | null | undefined} request
  * @param {Cluster[]} clusters

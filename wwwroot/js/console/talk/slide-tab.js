@@ -9,7 +9,7 @@ import { createSlideView } from "../../shared/slides/view.js";
  */
 export function createSlideTab(panel, { onTurn, offerTab }) {
   const host = el("div.slide", { hidden: true }), view = createSlideView(host, { heading: "h2", onTurn });
-  panel.replaceChildren(host);
+  panel.append(host);
 
   return {
     /** @param {string | null} name @param {import("./script.js").Speaker} speaker */
@@ -19,7 +19,7 @@ export function createSlideTab(panel, { onTurn, offerTab }) {
     },
     remove() {
       offerTab(null);
-      panel.replaceChildren();
+      host.remove();
     },
   };
 }

@@ -20,7 +20,7 @@ export function createSlideView(host, { heading, onTurn }) {
   let turnedTo = null;
 
   return {
-    /** @param {string | null} name @param {Audience | null} audience @param {boolean} withPhones */
+    /** @param {string | null} name @param {Pick<Audience, "predictions" | "experiment"> | null} audience @param {boolean} withPhones */
     show(name, audience, withPhones) {
       if (name !== turnedTo) {
         turnedTo = name;
