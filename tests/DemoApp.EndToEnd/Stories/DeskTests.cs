@@ -71,7 +71,7 @@ public sealed class DeskTests
         await using var program = await DemoProgram.StartAsync("0.05", "--Story:Hidden=true");
         Assert.Null((await ReadAsync(program))["question"]);
 
-        await program.DoAsync("""{"kind":"break","cluster":"demo-clustera"}""");
+        await program.BeginAsync("""{"kind":"break","cluster":"demo-clustera"}""");
         await program.StatusBecomesAsync("/", 504);
 
         Assert.Empty((await ReadAsync(program))["slides"]!.AsArray());

@@ -5,14 +5,18 @@
       - paragraph:
         - text: The outage
         - link "Replay":
-          - /url: /replay/20270108-090418-demo-clustera
+          - /url: /replay/20270109-033220-demo-clustera
         - link "Report":
-          - /url: /report/20270108-090418-demo-clustera
+          - /url: /report/20270109-033220-demo-clustera
       - list "Outline":
         - listitem:
           - button "✓ The ending" [expanded]
           - heading "The outage is over." [level=2]
-          - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5 s."
+          - paragraph: The database in demo-clustera is serving again. Its data was resynced from demo-clusterb.
+          - paragraph:
+            - link "Your page to take home":
+              - /url: /takeaways
+            - button "Go deeper with kubectl"
           - group:
             - 'button "Next: Lose one pod"'
           - group: Connect kubectl
@@ -25,9 +29,13 @@
           - button "Break it again, prepared"
         - listitem:
           - button "Cut the link"
+    - button "Try it"
     - button "Other failures…"
     - group:
       - button "Start over"
+    - button "Present it"
+    - button "Teach with it"
+    - button "Test your service"
     - paragraph: The outage is over.
   - region "Live state":
     - tabpanel "Overview":
@@ -57,12 +65,12 @@
           - listitem: Every call needs a timeout.
           - listitem: The replica has to exist before the outage.
         - list:
-          - listitem: 21 s shop downtime
-          - listitem: 12 of 18 requests failed
+          - listitem: 4 min 16 s shop downtime
+          - listitem: 100 of 165 requests failed
           - listitem: 0 writes lost
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 10 s, then 504 for 11 s, then 200 for 13 s."
-        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 10 s, then silent for 21 s, then down for 0.1 s, then serving for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 12 s, then 200 for at least 36 s, then 500 for at least 7 s, then 500 for at least 6 s, then 500 for at least 9 s, then 500 for at least 1 min 10 s, then 504 for at least 2 min 35 s, then 504 for at least 0.3 s, then 200 for at least 50 s, then 200 for at least 1 min 41 s."
+        - listitem: "Database in demo-clustera: serving for at least 12 s, then serving for at least 35 s, then down for at least 7 s, then down for at least 6 s, then down for at least 9 s, then down for at least 1 min 10 s, then silent for at least 2 min 34 s, then silent for at least 51 s, then silent for at least 1 min 35 s, then down for 0.3 s, then serving for 4 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -114,16 +122,19 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 10 s
-#   504 · 11 s
+#   500
+#   504
+#   200
 #   200
 #   Database
-#   serving
-#   down · 10 s
-#   silent · 21 s
+#   down
+#   silent
+#   silent
+#   silent
 #   0:00
-#   0:15
-#   0:30
+#   2:00
+#   4:00
+#   6:00
 #   Break
 #   Fail over
 #   Repair

@@ -9,13 +9,15 @@
       - paragraph: The outage
       - list "Outline":
         - listitem:
-          - paragraph: ✓ Break
+          - button "✓ Break"
         - listitem:
-          - paragraph: ✓ Watch
+          - button "✓ Watch"
         - listitem:
           - paragraph: Fail over
-          - heading "A replica brings the shop back." [level=2]
-          - paragraph: "The database in demo-clustera is out, but its shop works: Calico's federated Service has the endpoints of both clusters."
+          - heading "The shop is back. A plain client may not be." [level=2]
+          - paragraph: Do plain clients get a reply from the federated Service?
+          - group:
+            - button "Open ten connections"
           - group:
             - button "Repair demo-clustera"
           - group: The same with kubectl
@@ -32,7 +34,7 @@
     - button "Other failures…"
     - group:
       - button "Start over"
-    - paragraph: A replica brings the shop back.
+    - paragraph: The shop is back. A plain client may not be.
   - region "Live state":
     - tabpanel "Apps":
       - region "Apps connected to testdb":
@@ -40,14 +42,14 @@
         - region "Apps connected to testdb, by cluster":
           - table:
             - rowgroup "demo-clustera":
-              - 'row "demo-clustera Down now: connections refused for 10 s and no response for 17 s. Results will appear when testdb is back."':
-                - 'rowheader "demo-clustera Down now: connections refused for 10 s and no response for 17 s. Results will appear when testdb is back."':
+              - 'row "demo-clustera Down now: connections refused for 1 min 41 s and no response for 4 min 18 s. Results will appear when testdb is back."':
+                - 'rowheader "demo-clustera Down now: connections refused for 1 min 41 s and no response for 4 min 18 s. Results will appear when testdb is back."':
                   - code: demo-clustera
-                  - text: "Down now: connections refused for 10 s and no response for 17 s. Results will appear when testdb is back."
-              - row "demoapp-shop this shop, for comparison Connections none for 24 s Commands/s 0":
+                  - text: "Down now: connections refused for 1 min 41 s and no response for 4 min 18 s. Results will appear when testdb is back."
+              - row "demoapp-shop this shop, for comparison Connections none for 4 min 20 s Commands/s 0":
                 - cell:
                   - strong
-              - row "orders-service SE.Redis 3.6.0.25857 Connections none for 24 s Commands/s 0":
+              - row "orders-service SE.Redis 4.0.10.49648 Connections none for 4 min 20 s Commands/s 0":
                 - cell:
                   - strong
   - region "The shop's page":

@@ -9,13 +9,15 @@
       - paragraph: The outage
       - list "Outline":
         - listitem:
-          - paragraph: ✓ Break
+          - button "✓ Break"
         - listitem:
-          - paragraph: ✓ Watch
+          - button "✓ Watch"
         - listitem:
           - paragraph: Fail over
-          - heading "A replica brings the shop back." [level=2]
-          - paragraph: "The database in demo-clustera is out, but its shop works: Calico's federated Service has the endpoints of both clusters."
+          - heading "The shop is back. A plain client may not be." [level=2]
+          - paragraph: Do plain clients get a reply from the federated Service?
+          - group:
+            - button "Open ten connections"
           - group:
             - button "Repair demo-clustera"
           - group: The same with kubectl
@@ -32,7 +34,7 @@
     - button "Other failures…"
     - group:
       - button "Start over"
-    - paragraph: A replica brings the shop back.
+    - paragraph: The shop is back. A plain client may not be.
   - region "Live state":
     - tabpanel "Charts":
       - region "Charts":

@@ -9,13 +9,15 @@
       - paragraph: The outage
       - list "Outline":
         - listitem:
-          - paragraph: ✓ Break
+          - button "✓ Break"
         - listitem:
-          - paragraph: ✓ Watch
+          - button "✓ Watch"
         - listitem:
           - paragraph: Fail over
-          - heading "A replica brings the shop back." [level=2]
-          - paragraph: "The database in demo-clustera is out, but its shop works: Calico's federated Service has the endpoints of both clusters."
+          - heading "The shop is back. A plain client may not be." [level=2]
+          - paragraph: Do plain clients get a reply from the federated Service?
+          - group:
+            - button "Open ten connections"
           - group:
             - button "Repair demo-clustera"
           - group: The same with kubectl
@@ -32,19 +34,19 @@
     - button "Other failures…"
     - group:
       - button "Start over"
-    - paragraph: A replica brings the shop back.
+    - paragraph: The shop is back. A plain client may not be.
   - region "Live state":
     - tabpanel "Routes":
       - region "Test clients, during the outage in demo-clustera":
         - heading "Test clients, during the outage in demo-clustera" [level=2]
         - table:
           - rowgroup:
-            - row "test client, from 09:04:18 mostly got median wait served":
+            - row "test client, from 03:33:03 mostly got median wait served":
           - rowgroup:
-            - row "the library's defaults an error 5 s 0 of 108":
-            - row "a short timeout and a circuit breaker an error 0.2 ms 0 of 133":
-            - row "the same, and failover in the client a reply 2.6 ms 133 of 133":
-        - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5 s. A client with failover got a reply in 2.6 ms."
+            - row "the library's defaults an error 142.1 s 0 of 71":
+            - row "a short timeout and a circuit breaker an error 0.2 ms 0 of 780":
+            - row "the same, and failover in the client a reply 189 ms 780 of 780":
+        - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 142.1 s. A client with failover got a reply in 189 ms."
         - group: ▸ All test requests, by route
   - region "The shop's page":
     - combobox "The shop of":

@@ -5,13 +5,15 @@
       - paragraph: The outage
       - list "Outline":
         - listitem:
-          - paragraph: ✓ Break
+          - button "✓ Break"
         - listitem:
-          - paragraph: ✓ Watch
+          - button "✓ Watch"
         - listitem:
           - paragraph: Fail over
-          - heading "A replica brings the shop back." [level=2]
-          - paragraph: "The database in demo-clustera is out, but its shop works: Calico's federated Service has the endpoints of both clusters."
+          - heading "The shop is back. A plain client may not be." [level=2]
+          - paragraph: Do plain clients get a reply from the federated Service?
+          - group:
+            - button "Open ten connections"
           - group:
             - button "Repair demo-clustera"
           - group: The same with kubectl
@@ -28,7 +30,7 @@
     - button "Other failures…"
     - group:
       - button "Start over"
-    - paragraph: A replica brings the shop back.
+    - paragraph: The shop is back. A plain client may not be.
   - region "Live state":
     - tabpanel "Overview":
       - list:
@@ -57,16 +59,16 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 32s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 9m6s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 24s":
-            - row "demo-clustera-1 2/2 Running 0 18s":
-            - row "demo-clustera-2 2/2 Running 0 17s":
+            - row "demo-clustera-0 2/2 Running 0 4m6s":
+            - row "demo-clustera-1 2/2 Running 0 3m4s":
+            - row "demo-clustera-2 2/2 Running 0 2m59s":
       - heading "testdb-federated endpoints" [level=3]
       - list:
         - listitem:
@@ -78,8 +80,8 @@
           - code: 10.244.1.2
           - text: Serving
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 8 s, then 500 for 10 s, then 504 for 11 s, then 200 for 2 s."
-        - listitem: "Database in demo-clustera: serving for at least 7 s, then down for 10 s, then silent for 13 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 55 s, then 200 for at least 36 s, then 500 for at least 7 s, then 500 for at least 6 s, then 500 for at least 9 s, then 500 for at least 1 min 10 s, then 504 for at least 2 min 35 s, then 504 for at least 0.3 s, then 200 for 9 s."
+        - listitem: "Database in demo-clustera: serving for at least 55 s, then serving for at least 35 s, then down for at least 7 s, then down for at least 6 s, then down for at least 9 s, then down for at least 1 min 10 s, then silent for at least 2 min 34 s, then silent for at least 10 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -134,16 +136,20 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 10 s
-#   504 · 11 s
+#   200
+#   500
+#   504
 #   Database
 #   serving
-#   down · 10 s
-#   silent · 13 s
+#   serving
+#   down
+#   silent
+#   −6:00
+#   −5:00
+#   −4:00
+#   −3:00
+#   −2:00
 #   −1:00
-#   −0:45
-#   −0:30
-#   −0:15
 #   now
 #   Break
 #   Fail over

@@ -5,11 +5,14 @@
       - paragraph: The outage
       - list "Outline":
         - listitem:
-          - paragraph: ✓ Break
+          - button "✓ Break"
         - listitem:
           - paragraph: Watch
           - heading "The pods are back. The database is not." [level=2]
-          - paragraph: It may stay down until somebody repairs it. The shop can use another cluster's copy of the data.
+          - paragraph: "You predicted “works”. The shop timed out: all 3 pods were ready, but the database did not reply."
+          - paragraph: How long does a plain Redis client wait?
+          - group:
+            - button "Try a plain client"
           - group:
             - button "Fail over to demo-clusterb"
           - group:
@@ -77,19 +80,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 21s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 6m33s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 13s":
-            - row "demo-clustera-1 2/2 Running 0 7s":
-            - row "demo-clustera-2 2/2 Running 0 6s":
+            - row "demo-clustera-0 2/2 Running 0 93s":
+            - row "demo-clustera-1 2/2 Running 0 31s":
+            - row "demo-clustera-2 2/2 Running 0 26s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 8 s, then 500 for 10 s, then 504 for 2 s."
-        - listitem: "Database in demo-clustera: serving for at least 7 s, then down for 10 s, then silent for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 28 s, then 200 for at least 36 s, then 500 for at least 7 s, then 500 for at least 6 s, then 500 for at least 9 s, then 500 for at least 1 min 10 s, then 504 for 14 s."
+        - listitem: "Database in demo-clustera: serving for at least 28 s, then serving for at least 35 s, then down for at least 7 s, then down for at least 6 s, then down for at least 9 s, then down for at least 1 min 10 s, then silent for 13 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -111,7 +114,7 @@
 #   demo-clustera
 #   Shop
 #   504 Timeout
-#   for 2 s
+#   for 14 s
 #   Service
 #   testdb
 #   1 endpoint
@@ -143,13 +146,20 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 10 s
+#   200
+#   500
+#   500
+#   504
 #   Database
 #   serving
-#   down · 10 s
+#   serving
+#   down
+#   silent
+#   −3:00
+#   −2:30
+#   −2:00
+#   −1:30
 #   −1:00
-#   −0:45
 #   −0:30
-#   −0:15
 #   now
 #   Break

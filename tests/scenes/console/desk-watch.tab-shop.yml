@@ -7,7 +7,7 @@
     - group "The guide's text":
       - list "Outline":
         - listitem:
-          - paragraph: ✓ Break
+          - button "✓ Break"
         - listitem:
           - paragraph: Watch
         - listitem:
@@ -16,7 +16,10 @@
           - paragraph: Repair
       - list "Lessons"
       - heading "The pods are back. The database is not." [level=2]
-      - paragraph: It may stay down until somebody repairs it. The shop can use another cluster's copy of the data.
+      - paragraph: "You predicted “works”. The shop timed out: all 3 pods were ready, but the database did not reply."
+      - paragraph: How long does a plain Redis client wait?
+      - group:
+        - button "Try a plain client"
       - group:
         - button "Fail over to demo-clusterb"
       - group: The same with kubectl

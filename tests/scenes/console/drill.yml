@@ -5,7 +5,7 @@
       - paragraph: The outage
       - list "Outline":
         - listitem:
-          - paragraph: ✓ Break
+          - button "✓ Break"
         - listitem:
           - paragraph: Watch
           - heading "The pods are back. The database is not." [level=2]
@@ -61,19 +61,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 26s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 6m15s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 10s":
-            - row "demo-clustera-1 2/2 Running 0 9s":
-            - row "demo-clustera-2 2/2 Running 0 8s":
+            - row "demo-clustera-0 2/2 Running 0 25s":
+            - row "demo-clustera-1 2/2 Running 0 18s":
+            - row "demo-clustera-2 2/2 Running 0 13s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 15 s, then 500 for 6 s, then 504 for 4 s."
-        - listitem: "Database in demo-clustera: serving for at least 15 s, then down for 6 s, then silent for 4 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 40 s, then 200 for at least 46 s, then 500 for 26 s, then 504 for 5 s."
+        - listitem: "Database in demo-clustera: serving for at least 40 s, then serving for at least 44 s, then down for 27 s, then silent for 6 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -95,7 +95,7 @@
 #   demo-clustera
 #   Shop
 #   504 Timeout
-#   for 4 s
+#   for 6 s
 #   Service
 #   testdb
 #   Database
@@ -125,15 +125,16 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 6 s
+#   200
+#   500 · 26 s
 #   504
 #   Database
 #   serving
-#   down
-#   silent
+#   serving
+#   down · 27 s
+#   −2:00
+#   −1:30
 #   −1:00
-#   −0:45
 #   −0:30
-#   −0:15
 #   now
 #   Break

@@ -5,14 +5,18 @@
       - paragraph:
         - text: The outage
         - link "Replay":
-          - /url: /replay/20270108-090734-demo-clustera
+          - /url: /replay/20270109-033737-demo-clustera
         - link "Report":
-          - /url: /report/20270108-090734-demo-clustera
+          - /url: /report/20270109-033737-demo-clustera
       - list "Outline":
         - listitem:
           - button "✓ The ending" [expanded]
           - heading "The outage is over." [level=2]
-          - paragraph: A short timeout and a circuit breaker gave an error in 0.1 ms. The library's defaults gave no reply for 3.4 s.
+          - paragraph: A short timeout and a circuit breaker gave an error in 0.2 ms. The library's defaults gave no reply for 85 s.
+          - paragraph:
+            - link "Your page to take home":
+              - /url: /takeaways
+            - button "Go deeper with kubectl"
           - group:
             - 'button "Next: Lose one pod"'
           - group: Connect kubectl
@@ -25,9 +29,13 @@
           - button "Break it again, prepared"
         - listitem:
           - button "Cut the link"
+    - button "Try it"
     - button "Other failures…"
     - group:
       - button "Start over"
+    - button "Present it"
+    - button "Teach with it"
+    - button "Test your service"
     - paragraph: The outage is over.
   - region "Live state":
     - tabpanel "Overview":
@@ -54,13 +62,13 @@
       - region "Takeaways":
         - list:
           - listitem: Ready pods are not a working database.
-          - listitem: Every call needs error handling.
+          - listitem: Every call needs a timeout.
           - listitem: The replica has to exist before the outage.
         - list:
-          - listitem: 3 s shop downtime
+          - listitem: 1 min 31 s shop downtime
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 3 s, then 200 for 2 s."
-        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 3 s, then serving for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 13 s, then 500 for at least 32 s, then 500 for at least 10 s, then 504 for 47 s, then 200 for 26 s."
+        - listitem: "Database in demo-clustera: serving for at least 10 s, then down for at least 35 s, then down for at least 13 s, then silent for 1 min 2 s, then down for 0.3 s, then serving for 7 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -112,15 +120,19 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 3 s
+#   500
+#   500
+#   504 · 47 s
 #   200
 #   Database
-#   serving
-#   down · 3 s
-#   serving
-#   −0:05
+#   down
+#   down
+#   silent · 1 min 2 s
 #   0:00
-#   0:05
+#   0:30
+#   1:00
+#   1:30
+#   2:00
 #   Break
 #   Fail over
 #   Repair

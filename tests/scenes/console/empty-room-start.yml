@@ -7,7 +7,13 @@
         - listitem:
           - paragraph: Break
           - heading "The shop depends on its database." [level=2]
-          - paragraph: Delete all database pods of demo-clustera, and watch what happens to its shop.
+          - paragraph: You will see why a call needs a timeout, and why a failover is not enough. First put something into the cart.
+          - paragraph: Predict. We delete all database pods. Once they are back and ready, the shop…
+          - group:
+            - group "Predict. We delete all database pods. Once they are back and ready, the shop…":
+              - button "works"
+              - button "is refused"
+              - button "times out"
           - group:
             - button "Break demo-clustera"
           - code: "kubectl --context demo-clustera -n redis patch rec demo-clustera --type merge --patch '{\"spec\":{\"clusterRecovery\":true}}'"
@@ -66,19 +72,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 4s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 68s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 4s":
-            - row "demo-clustera-1 2/2 Running 0 4s":
-            - row "demo-clustera-2 2/2 Running 0 4s":
+            - row "demo-clustera-0 2/2 Running 0 68s":
+            - row "demo-clustera-1 2/2 Running 0 68s":
+            - row "demo-clustera-2 2/2 Running 0 68s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 4 s."
-        - listitem: "Database in demo-clustera: serving for at least 4 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 43 s, then 200 for at least 21 s."
+        - listitem: "Database in demo-clustera: serving for at least 43 s, then serving for at least 21 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -130,9 +136,12 @@
 #   demo-clustera
 #   Shop
 #   200
+#   200
 #   Database
+#   serving
+#   serving
+#   −2:00
+#   −1:30
 #   −1:00
-#   −0:45
 #   −0:30
-#   −0:15
 #   now

@@ -5,18 +5,22 @@
       - paragraph:
         - text: The outage
         - link "Replay":
-          - /url: /replay/20270108-090507-demo-clustera
+          - /url: /replay/20270109-034151-demo-clustera
         - link "Report":
-          - /url: /report/20270108-090507-demo-clustera
+          - /url: /report/20270109-034151-demo-clustera
       - list "Outline":
         - listitem:
           - button "✓ The ending" [expanded]
           - heading "The outage is over." [level=2]
           - paragraph: The network fault in demo-clustera has ended. Nothing had to be repaired.
           - list:
-            - listitem: 3 s shop downtime
-            - listitem: 2 of 5 requests failed
+            - listitem: 16 s shop downtime
+            - listitem: 8 of 10 requests failed
             - listitem: 0 writes lost
+          - paragraph:
+            - link "Your page to take home":
+              - /url: /takeaways
+            - button "Go deeper with kubectl"
           - group:
             - 'button "Next: Lose one pod"'
           - group: Connect kubectl
@@ -29,16 +33,20 @@
           - button "Break it again, prepared"
         - listitem:
           - button "Cut the link"
+    - button "Try it"
     - button "Other failures…"
     - group:
       - button "Start over"
+    - button "Present it"
+    - button "Teach with it"
+    - button "Test your service"
     - paragraph: The outage is over.
   - region "Live state":
     - tabpanel "Overview":
       - list:
         - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "Replication between demo-clustera and demo-clusterb: active."
+        - listitem: "Replication between demo-clustera and demo-clusterb: lag 0 ms."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -61,19 +69,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 69s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 13m":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 20s":
-            - row "demo-clustera-1 2/2 Running 0 55s":
-            - row "demo-clustera-2 2/2 Running 0 54s":
+            - row "demo-clustera-0 2/2 Running 0 55s":
+            - row "demo-clustera-1 2/2 Running 0 7m50s":
+            - row "demo-clustera-2 2/2 Running 0 7m45s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 9 s, then 504 for 3 s, then 200 for 2 s."
-        - listitem: "Database in demo-clustera: serving for at least 9 s, then silent for 3 s, then serving for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 10 s, then 504 for 16 s, then 200 for 3 s."
+        - listitem: "Database in demo-clustera: serving for at least 10 s, then silent for 16 s, then serving for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -120,19 +128,22 @@
 #   Active-
 #   Active
 #   replication
-#   active
+#   lag 0 ms
 # drawn:
 #   demo-clustera
 #   Shop
 #   200
-#   504 · 3 s
+#   504 · 16 s
 #   200
 #   Database
 #   serving
-#   silent · 3 s
+#   silent · 16 s
 #   serving
 #   −0:05
 #   0:00
 #   0:05
+#   0:10
+#   0:15
+#   0:20
 #   Start fault
 #   End fault

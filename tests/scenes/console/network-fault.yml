@@ -5,11 +5,14 @@
       - paragraph: The outage
       - list "Outline":
         - listitem:
-          - paragraph: ✓ Break
+          - button "✓ Break"
         - listitem:
           - paragraph: Watch
           - heading "Network fault" [level=2]
           - paragraph: A network partition cuts off the database in demo-clustera. Its pods are fine. The shop times out with 504.
+          - paragraph: How long does a plain Redis client wait?
+          - group:
+            - button "Try a plain client"
           - group:
             - button "End fault in demo-clustera"
           - group: The same with kubectl
@@ -32,7 +35,7 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 504 Timeout via testdb. The Service has 1 endpoint. Database: silent for 2 s. Network fault: partition. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clustera: the shop returns 504 Timeout via testdb. The Service has 1 endpoint. Database: silent for 5 s. Network fault: partition. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "Replication between demo-clustera and demo-clusterb: active."
       - group "demo-clustera":
@@ -57,26 +60,26 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 64s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 13m":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 15s":
-            - row "demo-clustera-1 2/2 Running 0 50s":
-            - row "demo-clustera-2 2/2 Running 0 49s":
+            - row "demo-clustera-0 2/2 Running 0 39s":
+            - row "demo-clustera-1 2/2 Running 0 7m34s":
+            - row "demo-clustera-2 2/2 Running 0 7m29s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 8 s, then 500 for 10 s, then 504 for 11 s, then 200 for 19 s, then 500 for 0.3 s, then 200 for 12 s, then 504 for 2 s."
-        - listitem: "Database in demo-clustera: serving for at least 7 s, then down for 10 s, then silent for 21 s, then down for 0.1 s, then serving for 9 s, then down for 0.3 s, then serving for 12 s, then silent for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 1 min 18 s, then 500 for 5 s, then 200 for 31 s, then 504 for 5 s."
+        - listitem: "Database in demo-clustera: serving for 1 min 30 s, then down for 5 s, then serving for 31 s, then silent for 5 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
       - option "demo-clusterb"
     - button "Refresh"
     - iframe
-  - paragraph: 1 has not refreshed
+  - paragraph: 1 attendee sees 504
   - group:
     - text: Auto-refresh phones
     - combobox "Auto-refresh phones":
@@ -91,12 +94,12 @@
 #   demo-clustera
 #   Shop
 #   504 Timeout
-#   for 2 s
+#   for 5 s
 #   Service
 #   testdb
 #   1 endpoint
 #   Database
-#   silent for 2 s
+#   silent for 5 s
 #   3 of 3 pods ready
 #   quorum
 #   Redis Enterprise cluster (rec)
@@ -123,20 +126,15 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500
-#   504
-#   200
 #   200
 #   Database
-#   down
-#   silent · 21 s
+#   serving
 #   serving
 #   −2:00
 #   −1:30
 #   −1:00
 #   −0:30
 #   now
-#   Repair
 #   Reset
 #   Pod kill
 #   Reset

@@ -10,6 +10,9 @@
     - group "The guide's text":
       - heading "Redis is silent" [level=2]
       - paragraph: Redis does not respond, so the shop times out with 504.
+      - paragraph: How long does a plain Redis client wait?
+      - group:
+        - button "Try a plain client"
       - heading "Cause an outage yourself" [level=2]
       - paragraph:
         - text: The shop runs on your Redis at
@@ -42,15 +45,15 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "my-redis: the shop returns 504 Timeout via Redis client. Database: silent for 2 s."
+        - listitem: "my-redis: the shop returns 504 Timeout via Redis client. Database: silent for 10 s."
       - group "my-redis":
         - link "Open shop":
           - /url: /sites/my-redis
           - text: Shop
         - group
       - list:
-        - listitem: "Shop in my-redis: 200 for at least 6 s, then 504 for 1 s."
-        - listitem: "Database in my-redis: serving for at least 6 s, then silent for 2 s."
+        - listitem: "Shop in my-redis: 200 for at least 53 s, then 504 for 10 s."
+        - listitem: "Database in my-redis: serving for at least 53 s, then silent for 10 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "my-redis" [selected]
@@ -70,20 +73,22 @@
 #   my-redis
 #   Shop
 #   504 Timeout
-#   for 2 s
+#   for 10 s
 #   Redis client
 #   Database
-#   silent for 2 s
+#   silent for 10 s
 #   Your Redis server
 #   no response
 # drawn:
 #   my-redis
 #   Shop
 #   200
+#   504
 #   Database
 #   serving
+#   silent
+#   −2:00
+#   −1:30
 #   −1:00
-#   −0:45
 #   −0:30
-#   −0:15
 #   now

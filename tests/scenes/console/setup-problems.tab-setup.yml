@@ -13,7 +13,13 @@
         - listitem:
           - paragraph: Break
           - heading "The shop depends on its database." [level=2]
-          - paragraph: Delete all database pods of demo-clustera, and watch what happens to its shop.
+          - paragraph: You will see why a call needs a timeout, and why a failover is not enough. First put something into the cart.
+          - paragraph: Predict. We delete all database pods. Once they are back and ready, the shop…
+          - group:
+            - group "Predict. We delete all database pods. Once they are back and ready, the shop…":
+              - button "works"
+              - button "is refused"
+              - button "times out"
           - group:
             - button "Break demo-clustera"
           - code: "kubectl --context demo-clustera -n redis patch rec demo-clustera --type merge --patch '{\"spec\":{\"clusterRecovery\":true}}'"
@@ -49,7 +55,7 @@
     - tabpanel "Setup":
       - group:
         - button "Check the setup"
-        - status: 1 of 19 checks failed at 17:30:41.
+        - status: 1 of 19 checks failed at 03:31:50.
       - heading "demo-clustera" [level=2]
       - list:
         - listitem:

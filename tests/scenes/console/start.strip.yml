@@ -14,7 +14,13 @@
           - paragraph: Repair
       - list "Lessons"
       - heading "The shop depends on its database." [level=2]
-      - paragraph: Delete all database pods of demo-clustera, and watch what happens to its shop.
+      - paragraph: You will see why a call needs a timeout, and why a failover is not enough. First put something into the cart.
+      - paragraph: Predict. We delete all database pods. Once they are back and ready, the shop…
+      - group:
+        - group "Predict. We delete all database pods. Once they are back and ready, the shop…":
+          - button "works"
+          - button "is refused"
+          - button "times out"
       - group:
         - button "Break demo-clustera"
       - group: The same with kubectl
@@ -27,7 +33,7 @@
       - list:
         - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "Replication between demo-clustera and demo-clusterb: lag 1 ms."
+        - listitem: "Replication between demo-clustera and demo-clusterb: lag 232 ms."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -45,8 +51,8 @@
           - button "Repair" [disabled]
           - button "Break"
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 6 s."
-        - listitem: "Database in demo-clustera: serving for at least 6 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 1 min 11 s."
+        - listitem: "Database in demo-clustera: serving for at least 1 min 11 s."
   - paragraph: 1 attendee sees the shop
   - group:
     - text: Auto-refresh phones
@@ -87,15 +93,15 @@
 #   Active-
 #   Active
 #   replication
-#   lag 1 ms
+#   lag 232 ms
 # drawn:
 #   demo-clustera
 #   Shop
 #   200
 #   Database
 #   serving
+#   −2:00
+#   −1:30
 #   −1:00
-#   −0:45
 #   −0:30
-#   −0:15
 #   now

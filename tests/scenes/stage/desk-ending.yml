@@ -12,18 +12,17 @@
 - region "Apps connected to the database":
   - paragraph: Applications demo-clustera
   - list:
-    - listitem: orders-service hung 6.0 s
+    - listitem: orders-service hung 2 min 15 s
     - listitem: this shop via testdb-federated
 - region "History and attendees":
-  - list:
-    - listitem: "Shop in demo-clustera: 200 for at least 8 s, then 500 for 10 s, then 504 for 11 s, then 200 for 15 s."
-    - listitem: "Database in demo-clustera: serving for at least 7 s, then down for 10 s, then silent for 21 s, then down for 0.1 s, then serving for 5 s."
+  - figure "The act's command":
+    - text: $ kubectl exec demo-clustera-0 -- \
+    - mark: rladmin recover db testdb only_configuration
+    - text: "# The data comes from demo-clusterb."
   - paragraph: 1 attendee sees the shop
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
       - img "QR code of the shop's address"
-    - strong: Open the shop
-    - code: shop.example.com
 # drawn:
 #   A
 #   demo-clustera
@@ -55,16 +54,3 @@
 #   Active
 #   replication
 #   resynced
-# drawn:
-#   demo-clustera
-#   Shop
-#   200
-#   500
-#   504
-#   200
-#   Database
-#   down
-#   silent · 21 s
-#   −1:00
-#   −0:30
-#   now

@@ -10,15 +10,13 @@
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "Replication between demo-clustera and demo-clusterb: paused."
 - region "History and attendees":
-  - list:
-    - listitem: "Shop in demo-clustera: 200 for at least 4 s, then 500 for 9 s."
-    - listitem: "Database in demo-clustera: serving for at least 3 s, then down for 10 s."
+  - figure "The act's command":
+    - text: $ kubectl get rec NAME STATE demo-clustera
+    - mark: RecoveringFirstPod
   - paragraph: No attendees yet
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
       - img "QR code of the shop's address"
-    - strong: Open the shop
-    - code: shop.example.com
 # drawn:
 #   A
 #   demo-clustera
@@ -52,12 +50,3 @@
 #   replication
 #   paused
 #   refused
-# drawn:
-#   demo-clustera
-#   Shop
-#   500
-#   Database
-#   down
-#   −1:00
-#   −0:30
-#   now

@@ -5,18 +5,18 @@
   - status
 - main:
   - list:
-    - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 2 s. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has 1 endpoint. Database: down for 3 s. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "Replication between demo-clustera and demo-clusterb: paused."
 - region "Apps connected to the database":
   - paragraph: Applications demo-clustera
   - list:
-    - listitem: orders-service still down after 1 s
-    - listitem: this shop hung 4.0 s
+    - listitem: orders-service recovered in 0.9 s
+    - listitem: this shop recovered in 0.0 s
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for at least 8 s, then 500 for 10 s, then 504 for 11 s, then 200 for 19 s, then 500 for 0.3 s, then 200 for 1 s."
-    - listitem: "Database in demo-clustera: serving for at least 7 s, then down for 10 s, then silent for 21 s, then down for 0.1 s, then serving for 9 s, then down for 0.3 s, then serving for 1 s."
+    - listitem: "Shop in demo-clustera: 200 for at least 1 min 57 s, then 500 for 2 s."
+    - listitem: "Database in demo-clustera: silent for at least 26 s, then down for 0.3 s, then serving for 1 min 30 s, then down for 2 s."
   - paragraph: 1 attendee sees the shop
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
@@ -28,12 +28,12 @@
 #   demo-clustera
 #   Shop
 #   500 Error
-#   for 2 s
+#   for 3 s
 #   Service
 #   testdb
-#   no endpoint
+#   1 endpoint
 #   Database
-#   down for 2 s
+#   down for 3 s
 #   2 of 3 Redis pods ready
 #   quorum
 #   Redis Enterprise cluster (rec)
@@ -60,12 +60,9 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500
-#   504
-#   200
 #   Database
-#   down
-#   silent · 21 s
+#   silent
+#   serving
+#   −2:00
 #   −1:00
-#   −0:30
 #   now

@@ -1,5 +1,5 @@
 - banner:
-  - heading "Drill 0:05" [level=1]
+  - heading "Drill 0:16" [level=1]
   - paragraph: "First alert: The shop in demo-clustera times out with 504. No team has answered yet. Key A reveals the answer."
   - paragraph: LAB
   - status
@@ -10,8 +10,8 @@
     - listitem: "Replication between demo-clustera and demo-clusterb: unknown."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for at least 15 s, then 500 for 6 s, then 504 for 4 s."
-    - listitem: "Database in demo-clustera: serving for at least 15 s, then down for 6 s, then silent for 4 s."
+    - listitem: "Shop in demo-clustera: 200 for at least 39 s, then 200 for at least 46 s, then 500 for 26 s, then 504 for 6 s."
+    - listitem: "Database in demo-clustera: serving for at least 39 s, then serving for at least 44 s, then down for 27 s, then silent for 6 s."
   - paragraph: No attendees yet
   - figure "Your finding shop.example.com /drill":
     - button "QR code of the form's address":
@@ -23,7 +23,7 @@
 #   demo-clustera
 #   Shop
 #   504 Timeout
-#   for 4 s
+#   for 6 s
 #   Service
 #   testdb
 #   Database
@@ -53,8 +53,12 @@
 #   demo-clustera
 #   Shop
 #   200
+#   200
+#   500
 #   Database
 #   serving
+#   serving
+#   down
+#   −2:00
 #   −1:00
-#   −0:30
 #   now

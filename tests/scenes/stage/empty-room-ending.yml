@@ -10,18 +10,12 @@
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "Replication between demo-clustera and demo-clusterb: resynced."
 - region "History and attendees":
-  - list:
-    - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 3 s, then 200 for 4 s."
-    - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 3 s, then serving for 4 s."
+  - figure "The act's command":
+    - text: $ kubectl exec demo-clustera-0 -- \
+    - mark: rladmin recover db testdb only_configuration
+    - text: "# The data comes from demo-clusterb."
   - paragraph: No attendees yet
-  - 'figure "Phones cannot reach this address: 127.0.0.1 :40377 Restart with --room"':
-    - strong:
-      - text: "Phones cannot reach this address:"
-      - code: 127.0.0.1 :40377
-    - paragraph: Restart with
-    - list:
-      - listitem:
-        - code: "--room"
+  - 'figure "Phones cannot reach this address: 127.0.0.1 :39537 Restart with --room"'
 # drawn:
 #   A
 #   demo-clustera
@@ -53,10 +47,3 @@
 #   Active
 #   replication
 #   resynced
-# drawn:
-#   demo-clustera
-#   Shop
-#   Database
-#   −1:00
-#   −0:30
-#   now

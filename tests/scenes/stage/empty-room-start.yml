@@ -11,13 +11,13 @@
     - listitem: "Replication between demo-clustera and demo-clusterb: lag 2 ms."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for at least 4 s."
-    - listitem: "Database in demo-clustera: serving for at least 4 s."
+    - listitem: "Shop in demo-clustera: 200 for at least 43 s, then 200 for at least 21 s."
+    - listitem: "Database in demo-clustera: serving for at least 43 s, then serving for at least 21 s."
   - paragraph: No attendees yet
-  - 'figure "Phones cannot reach this address: 127.0.0.1 :40377 Restart with --room"':
+  - 'figure "Phones cannot reach this address: 127.0.0.1 :39537 Restart with --room"':
     - strong:
       - text: "Phones cannot reach this address:"
-      - code: 127.0.0.1 :40377
+      - code: 127.0.0.1 :39537
     - paragraph: Restart with
     - list:
       - listitem:
@@ -56,7 +56,10 @@
 # drawn:
 #   demo-clustera
 #   Shop
+#   200
+#   200
 #   Database
+#   serving
+#   −2:00
 #   −1:00
-#   −0:30
 #   now

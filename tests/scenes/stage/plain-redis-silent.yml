@@ -5,16 +5,16 @@
   - status
 - main:
   - list:
-    - listitem: "my-redis: the shop returns 504 Timeout via Redis client. Database: silent for 2 s."
+    - listitem: "my-redis: the shop returns 504 Timeout via Redis client. Database: silent for 10 s."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in my-redis: 200 for at least 6 s, then 504 for 1 s."
-    - listitem: "Database in my-redis: serving for at least 6 s, then silent for 2 s."
+    - listitem: "Shop in my-redis: 200 for at least 53 s, then 504 for 10 s."
+    - listitem: "Database in my-redis: serving for at least 53 s, then silent for 10 s."
   - paragraph: No attendees yet
-  - 'figure "Phones cannot reach this address: 127.0.0.1 :46577 Restart with --room"':
+  - 'figure "Phones cannot reach this address: 127.0.0.1 :45393 Restart with --room"':
     - strong:
       - text: "Phones cannot reach this address:"
-      - code: 127.0.0.1 :46577
+      - code: 127.0.0.1 :45393
     - paragraph: Restart with
     - list:
       - listitem:
@@ -23,10 +23,10 @@
 #   my-redis
 #   Shop
 #   504 Timeout
-#   for 2 s
+#   for 10 s
 #   Redis client
 #   Database
-#   silent for 2 s
+#   silent for 10 s
 #   Your Redis server
 #   no response
 # drawn:
@@ -34,6 +34,7 @@
 #   Shop
 #   200
 #   Database
+#   serving
+#   −2:00
 #   −1:00
-#   −0:30
 #   now

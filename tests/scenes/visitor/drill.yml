@@ -47,7 +47,7 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 504 Timeout via testdb. Database: silent for 4 s. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clustera: the shop returns 504 Timeout via testdb. Database: silent for 6 s. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "Replication between demo-clustera and demo-clusterb: unknown."
       - group "demo-clustera":
@@ -66,19 +66,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 26s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 6m16s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 10s":
-            - row "demo-clustera-1 2/2 Running 0 9s":
-            - row "demo-clustera-2 2/2 Running 0 8s":
+            - row "demo-clustera-0 2/2 Running 0 26s":
+            - row "demo-clustera-1 2/2 Running 0 19s":
+            - row "demo-clustera-2 2/2 Running 0 14s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 15 s, then 500 for 6 s, then 504 for 4 s."
-        - listitem: "Database in demo-clustera: serving for at least 15 s, then down for 6 s, then silent for 4 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 39 s, then 200 for at least 46 s, then 500 for 26 s, then 504 for 6 s."
+        - listitem: "Database in demo-clustera: serving for at least 39 s, then serving for at least 44 s, then down for 27 s, then silent for 6 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -90,11 +90,11 @@
 #   demo-clustera
 #   Shop
 #   504 Timeout
-#   for 4 s
+#   for 6 s
 #   Service
 #   testdb
 #   Database
-#   silent for 4 s
+#   silent for 6 s
 #   3 of 3 pods ready
 #   quorum
 #   Redis Enterprise cluster (rec)
@@ -120,14 +120,15 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 6 s
+#   200
+#   500 · 26 s
 #   504
 #   Database
 #   serving
-#   down
-#   silent
+#   serving
+#   down · 27 s
+#   −2:00
+#   −1:30
 #   −1:00
-#   −0:45
 #   −0:30
-#   −0:15
 #   now
