@@ -38,7 +38,8 @@ public sealed class StageOptionsTests
         var error = Assert.Throws<OptionsValidationException>(() => Bind($"{longest}x"));
 
         Assert.StartsWith("<svg", QrCode.Svg(Bind(longest).Link!), StringComparison.Ordinal);
-        Assert.Equal("Stage:Link has 201 characters. Use at most 200, so that the room can scan its QR code.", Assert.Single(error.Failures));
+        Assert.Equal(
+            "Stage:Link has 201 characters. Use at most 200, so that the room can scan its QR code.", Assert.Single(error.Failures));
     }
 
     private static StageOptions Bind(string link)
