@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { deskMetrics, layoutOf, ROOM, wayOf } from "../../wwwroot/js/shared/diagram/layout.js";
-import { drawOutcome } from "../../wwwroot/js/shared/diagram/lines.js";
+import { drawOutcome, drawRequests } from "../../wwwroot/js/shared/diagram/lines.js";
 
 Object.assign(globalThis, {
   document: { createElement: () => ({ getContext: () => ({ measureText: (text) => ({ width: 55 * text.length }) }) }) },
@@ -45,14 +45,13 @@ test("Labels_BesideAFailoverInColumns_KeepClearOfItsLine", () => {
   const failovers = [...ways()].filter(({ layout, from, to }) => layout.kind === "columns" && from !== to);
   assert.ok(failovers.length > 0);
   for (const way of failovers) {
-    const [, [turn, lane], [end]] = wayOf(way.layout, way.from, way.to);
-    /** Returns whether a label is on the other side of the line's turn, or below the line. */
-    const isClear = (x, top) => Math.sign(x - turn) !== Math.sign(end - turn) || top > lane;
-    const word = draw(way, null).children.find((child) => child?.children === "failover").attributes;
-    assert.ok(isClear(word.x, word.y - word["font-size"]), `the word, ${nameOf(way)}`);
+    const [, , [gap, level]] = wayOf(way.layout, way.from, way.to);
+    const sites = way.layout.places.map((_, index) => ({ name: `c${index}`, shop: { state: "Serving" }, servedBy: [`c${way.to}`] }));
+    const word = drawRequests(sites, way.layout, way.from, "arrow").children.find((child) => child?.children === "failover").attributes;
+    assert.ok(word.x === gap && word.y + word["font-size"] / 2 < level, `the word, ${nameOf(way)}`);
     for (const fault of FAULTS) {
       const { x, y, width } = draw(way, fault).children[0].attributes;
-      assert.ok(isClear(x, y) && isClear(x + width, y), `the fault, ${nameOf(way)}`);
+      assert.ok(y > level && (gap < x || gap > x + width), `the fault, ${nameOf(way)}`);
     }
   }
 });

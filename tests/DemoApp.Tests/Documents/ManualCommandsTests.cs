@@ -44,8 +44,9 @@ public sealed partial class ManualCommandsTests
 
         var unknown = names.Where(name => !SettingCatalog.All.Has(name.TrimStart('-').Replace("__", ":").Replace(":n:", ":0:")));
 
-        // Connection strings are settings of the application that demoapp test starts.
-        Assert.DoesNotContain(unknown, name => name != Misspelt && !name.Contains("ConnectionStrings", StringComparison.Ordinal));
+        // Connection strings and the section Redis are settings of the application that demoapp test starts.
+        Assert.DoesNotContain(unknown, name => name != Misspelt && !name.Contains("ConnectionStrings", StringComparison.Ordinal)
+            && !name.StartsWith("Redis__", StringComparison.Ordinal));
     }
 
     private static string[] Find(string folder, string pattern, SearchOption depth = SearchOption.TopDirectoryOnly) =>

@@ -26,7 +26,7 @@ public sealed class ExperimentTableTests
             store.Add(ExperimentSlide.Hedging, key, new(ExperimentOutcome.Replied, 400), endedAt: 2);
         }
 
-        var sample = new Sample(store.List(ExperimentSlide.Hedging), AreTestClients: false);
+        var sample = new Sample(store.List(ExperimentSlide.Hedging), Party.Phones);
         var drawing = ExperimentWords.Describe(new(new(ExperimentSlide.Hedging, "a"), sample)).Connections!;
 
         Assert.Equal((2, 1), (drawing.Stuck!.Count, drawing.Served!.Count));

@@ -7,7 +7,7 @@
         - listitem:
           - paragraph: Break
           - heading "No pod, no quorum, no database." [level=2]
-          - paragraph: demo-clustera lost all 3 Redis pods. The Service has no endpoint, so the shop fails with 500.
+          - paragraph: demo-clustera lost all 3 Redis pods. The shop fails with 500.
           - paragraph: Predict. We delete all database pods. Once they are back and ready, the shop…
           - group:
             - group "Predict. We delete all database pods. Once they are back and ready, the shop…":
@@ -17,7 +17,7 @@
           - group:
             - button "Breaking demo-clustera …" [disabled]
           - list:
-            - listitem: "demo-clustera: rec RecoveryReset · waiting for the pod demo-clustera-0, which is Terminating. If it stays so for minutes, delete it by hand: kubectl --context demo-clustera -n redis delete pod demo-clustera-0 --force --grace-period=0"
+            - listitem: "demo-clustera: rec RecoveryReset · the operator is at work"
           - code: "kubectl --context demo-clustera -n redis patch rec demo-clustera --type merge --patch '{\"spec\":{\"clusterRecovery\":true}}'"
           - button "Copy the kubectl equivalent": Copy
           - status
@@ -43,7 +43,7 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 18 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveryReset."
+        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has 1 endpoint. Database: down for 2 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveryReset."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "Replication between demo-clustera and demo-clusterb: paused."
       - group "demo-clustera":
@@ -68,19 +68,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 RecoveryReset Valid 4m54s":
+            - row "demo-clustera 3 7.22.0-28 RecoveryReset Valid 11s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Terminating 0 4m54s":
-            - row "demo-clustera-1 2/2 Terminating 0 4m54s":
-            - row "demo-clustera-2 2/2 Terminating 0 4m54s":
+            - row "demo-clustera-0 2/2 Terminating 0 11s":
+            - row "demo-clustera-1 2/2 Terminating 0 11s":
+            - row "demo-clustera-2 2/2 Terminating 0 11s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 1 min 7 s, then 200 for at least 36 s, then 500 for at least 7 s, then 500 for at least 4 s."
-        - listitem: "Database in demo-clustera: serving for at least 1 min 7 s, then serving for at least 35 s, then down for at least 7 s, then down for at least 4 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 7 s, then 500 for 2 s."
+        - listitem: "Database in demo-clustera: serving for at least 7 s, then down for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -102,12 +102,12 @@
 #   demo-clustera
 #   Shop
 #   500 Error
-#   for 18 s
+#   for 2 s
 #   Service
 #   testdb
-#   no endpoint
+#   1 endpoint
 #   Database
-#   down for 18 s
+#   down for 2 s
 #   0 of 3 pods
 #   no quorum
 #   rec deletes its pods
@@ -134,14 +134,11 @@
 #   demo-clustera
 #   Shop
 #   200
-#   200
-#   500
 #   Database
 #   serving
-#   serving
-#   −2:00
-#   −1:30
 #   −1:00
+#   −0:45
 #   −0:30
+#   −0:15
 #   now
 #   Break

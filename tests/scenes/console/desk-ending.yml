@@ -5,9 +5,9 @@
       - paragraph:
         - text: The outage
         - link "Replay":
-          - /url: /replay/20270109-033220-demo-clustera
+          - /url: /replay/20270109-060948-demo-clustera
         - link "Report":
-          - /url: /report/20270109-033220-demo-clustera
+          - /url: /report/20270109-060948-demo-clustera
       - list "Outline":
         - listitem:
           - button "✓ The ending" [expanded]
@@ -65,12 +65,12 @@
           - listitem: Every call needs a timeout.
           - listitem: The replica has to exist before the outage.
         - list:
-          - listitem: 4 min 16 s shop downtime
-          - listitem: 100 of 165 requests failed
+          - listitem: 39 s shop downtime
+          - listitem: 21 of 34 requests failed
           - listitem: 0 writes lost
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 12 s, then 200 for at least 36 s, then 500 for at least 7 s, then 500 for at least 6 s, then 500 for at least 9 s, then 500 for at least 1 min 10 s, then 504 for at least 2 min 35 s, then 504 for at least 0.3 s, then 200 for at least 50 s, then 200 for at least 1 min 41 s."
-        - listitem: "Database in demo-clustera: serving for at least 12 s, then serving for at least 35 s, then down for at least 7 s, then down for at least 6 s, then down for at least 9 s, then down for at least 1 min 10 s, then silent for at least 2 min 34 s, then silent for at least 51 s, then silent for at least 1 min 35 s, then down for 0.3 s, then serving for 4 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 9 s, then 504 for 30 s, then 200 for 27 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 10 s, then silent for 54 s, then down for 0.1 s, then serving for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -122,19 +122,17 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500
-#   504
-#   200
+#   500 · 9 s
+#   504 · 30 s
 #   200
 #   Database
-#   down
-#   silent
-#   silent
-#   silent
+#   down · 10 s
+#   silent · 54 s
 #   0:00
-#   2:00
-#   4:00
-#   6:00
+#   0:15
+#   0:30
+#   0:45
+#   1:00
 #   Break
 #   Fail over
 #   Repair

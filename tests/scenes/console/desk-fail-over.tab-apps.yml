@@ -42,14 +42,14 @@
         - region "Apps connected to testdb, by cluster":
           - table:
             - rowgroup "demo-clustera":
-              - 'row "demo-clustera Down now: connections refused for 1 min 41 s and no response for 4 min 18 s. Results will appear when testdb is back."':
-                - 'rowheader "demo-clustera Down now: connections refused for 1 min 41 s and no response for 4 min 18 s. Results will appear when testdb is back."':
+              - 'row "demo-clustera Down now: connections refused for 10 s and no response for 47 s. Results will appear when testdb is back."':
+                - 'rowheader "demo-clustera Down now: connections refused for 10 s and no response for 47 s. Results will appear when testdb is back."':
                   - code: demo-clustera
-                  - text: "Down now: connections refused for 1 min 41 s and no response for 4 min 18 s. Results will appear when testdb is back."
-              - row "demoapp-shop this shop, for comparison Connections none for 4 min 20 s Commands/s 0":
+                  - text: "Down now: connections refused for 10 s and no response for 47 s. Results will appear when testdb is back."
+              - row "demoapp-shop this shop, for comparison Connections none for 43 s Commands/s 0":
                 - cell:
                   - strong
-              - row "orders-service SE.Redis 4.0.10.49648 Connections none for 4 min 20 s Commands/s 0":
+              - row "orders-service SE.Redis 4.0.10.49648 Connections none for 43 s Commands/s 0":
                 - cell:
                   - strong
   - region "The shop's page":

@@ -43,243 +43,243 @@
           - listitem:
             - group:
               - text: ▸
-              - time: 03:37:02
-              - text: Fail over Failover set up in 19 s. by presenter
+              - time: 06:10:28
+              - text: Fail over Failover set up in 0.9 s. by presenter
             - group:
               - button "Undo"
           - listitem:
             - group:
               - text: ▸
-              - time: 03:32:20
-              - text: Break demo-clustera The cluster is back after 2 min 9 s. Repair its database if that has not returned with it. by presenter
+              - time: 06:09:48
+              - text: Break demo-clustera The cluster is back after 8.2 s. Repair its database if that has not returned with it. by presenter
             - group:
               - button "Undo"
       - region "Events":
         - heading "Events" [level=2]
         - list "Events":
           - listitem:
-            - time: 03:37:24
+            - time: 06:10:29
             - code: demo-clustera
             - text: attendees see the shop again, via testdb-federated
           - listitem:
-            - time: 03:37:23
+            - time: 06:10:28
             - code
             - text: Set up the failover between demo-clustera and demo-clusterb (presenter)
           - listitem:
-            - time: 03:37:22
+            - time: 06:10:28
             - code: demo-clustera
             - text: shop routed via testdb-federated
           - listitem:
-            - time: 03:37:13
+            - time: 06:10:28
             - code: demo-clustera
             - text: "testdb-federated: demo-clustera-0 Silent, demo-clusterb/demo-clusterb-0 Serving"
           - listitem:
-            - time: 03:37:13
+            - time: 06:10:28
             - code: demo-clusterb
             - text: "testdb-federated: demo-clustera/demo-clustera-0 Silent, demo-clusterb-0 Serving"
           - listitem:
-            - time: 03:37:02
+            - time: 06:10:28
             - code
             - text: Setting up the failover between demo-clustera and demo-clusterb (presenter)
           - listitem:
-            - time: 03:34:52
-            - code: demo-clustera
-            - text: Finished breaking demo-clustera (presenter)
-          - listitem:
-            - time: 03:34:50
-            - code: demo-clustera
-            - text: Redis cluster Running
-          - listitem:
-            - time: 03:34:49
-            - code: demo-clustera
-            - text: spec.clusterRecovery cleared
-          - listitem:
-            - time: 03:34:47
-            - code: demo-clustera
-            - text: demo-clustera-2 2/2 Running
-          - listitem:
-            - time: 03:34:45
-            - code: demo-clustera
-            - text: testdb Silent
-          - listitem:
-            - time: 03:34:45
-            - code: demo-clustera
-            - text: demo-clustera-2 1/2 Running
-          - listitem:
-            - time: 03:34:44
+            - time: 06:09:59
             - code: demo-clustera
             - text: attendees get 504 via testdb
           - listitem:
-            - time: 03:34:44
+            - time: 06:09:58
+            - code: demo-clustera
+            - text: testdb Silent
+          - listitem:
+            - time: 06:09:56
+            - code: demo-clustera
+            - text: Finished breaking demo-clustera (presenter)
+          - listitem:
+            - time: 06:09:56
+            - code: demo-clustera
+            - text: Redis cluster Running
+          - listitem:
+            - time: 06:09:56
+            - code: demo-clustera
+            - text: spec.clusterRecovery cleared
+          - listitem:
+            - time: 06:09:56
+            - code: demo-clustera
+            - text: demo-clustera-2 2/2 Running
+          - listitem:
+            - time: 06:09:55
+            - code: demo-clustera
+            - text: demo-clustera-2 1/2 Running
+          - listitem:
+            - time: 06:09:55
             - code: demo-clustera
             - text: demo-clustera-2 0/2 Running
           - listitem:
-            - time: 03:34:43
+            - time: 06:09:55
             - code: demo-clustera
             - text: demo-clustera-2 0/2 ContainerCreating
           - listitem:
-            - time: 03:34:41
+            - time: 06:09:55
             - code: demo-clustera
             - text: demo-clustera-2 0/2 Pending
           - listitem:
-            - time: 03:34:39
+            - time: 06:09:55
             - code: demo-clustera
             - text: demo-clustera-1 2/2 Running
           - listitem:
-            - time: 03:34:38
+            - time: 06:09:55
             - code: demo-clustera
             - text: demo-clustera-1 1/2 Running
           - listitem:
-            - time: 03:34:36
+            - time: 06:09:55
             - code: demo-clustera
             - text: demo-clustera-1 0/2 Running
           - listitem:
-            - time: 03:34:35
+            - time: 06:09:55
             - code: demo-clustera
             - text: endpoints 10.244.0.8:11069
           - listitem:
-            - time: 03:34:32
+            - time: 06:09:55
             - code: demo-clustera
             - text: demo-clustera-1 0/2 ContainerCreating
           - listitem:
-            - time: 03:34:31
+            - time: 06:09:54
             - code: demo-clustera
             - text: demo-clustera-1 0/2 Pending
           - listitem:
-            - time: 03:34:29
+            - time: 06:09:54
             - code: demo-clustera
             - text: Redis cluster Initializing
           - listitem:
-            - time: 03:34:28
+            - time: 06:09:54
             - code: demo-clustera
             - text: demo-clustera-0 2/2 Running
           - listitem:
-            - time: 03:34:27
+            - time: 06:09:54
             - code: demo-clustera
             - text: demo-clustera-0 1/2 Running
           - listitem:
-            - time: 03:34:25
+            - time: 06:09:54
             - code: demo-clustera
             - text: demo-clustera-0 0/2 Running
           - listitem:
-            - time: 03:34:23
+            - time: 06:09:54
             - code: demo-clustera
             - text: demo-clustera-0 0/2 ContainerCreating
           - listitem:
-            - time: 03:33:53
-            - code: demo-clustera
-            - text: demo-clustera-0 0/2 Pending
-          - listitem:
-            - time: 03:33:47
-            - code: demo-clustera
-            - text: demo-clustera-0 deleted
-          - listitem:
-            - time: 03:33:45
-            - code: demo-clustera
-            - text: Redis cluster RecoveringFirstPod
-          - listitem:
-            - time: 03:33:42
-            - code: demo-clustera
-            - text: demo-clustera-1 deleted
-          - listitem:
-            - time: 03:33:41
-            - code: demo-clustera
-            - text: demo-clustera-2 deleted
-          - listitem:
-            - time: 03:33:36
-            - code: demo-clustera
-            - text: demo-clustera-0 0/2 Terminating
-          - listitem:
-            - time: 03:33:29
-            - code: demo-clustera
-            - text: demo-clustera-1 0/2 Terminating
-          - listitem:
-            - time: 03:33:26
-            - code: demo-clustera
-            - text: demo-clustera-2 0/2 Terminating
-          - listitem:
-            - time: 03:33:13
+            - time: 06:09:49
             - code: demo-clustera
             - text: attendees get 500 via testdb
           - listitem:
-            - time: 03:33:08
+            - time: 06:09:49
+            - code: demo-clustera
+            - text: demo-clustera-0 0/2 Pending
+          - listitem:
+            - time: 06:09:49
+            - code: demo-clustera
+            - text: Redis cluster RecoveringFirstPod
+          - listitem:
+            - time: 06:09:49
+            - code: demo-clustera
+            - text: demo-clustera-1 deleted
+          - listitem:
+            - time: 06:09:49
+            - code: demo-clustera
+            - text: demo-clustera-0 deleted
+          - listitem:
+            - time: 06:09:49
+            - code: demo-clustera
+            - text: demo-clustera-1 0/2 Terminating
+          - listitem:
+            - time: 06:09:49
+            - code: demo-clustera
+            - text: demo-clustera-2 deleted
+          - listitem:
+            - time: 06:09:49
+            - code: demo-clustera
+            - text: demo-clustera-2 0/2 Terminating
+          - listitem:
+            - time: 06:09:49
+            - code: demo-clustera
+            - text: demo-clustera-0 0/2 Terminating
+          - listitem:
+            - time: 06:09:49
             - code: demo-clustera
             - text: endpoints <none>
           - listitem:
-            - time: 03:33:05
-            - code: demo-clustera
-            - text: testdb Down
-          - listitem:
-            - time: 03:33:01
+            - time: 06:09:48
             - code: demo-clustera
             - text: demo-clustera-1 2/2 Terminating
           - listitem:
-            - time: 03:33:00
+            - time: 06:09:48
             - code: demo-clustera
             - text: demo-clustera-2 2/2 Terminating
           - listitem:
-            - time: 03:32:58
+            - time: 06:09:48
+            - code: demo-clustera
+            - text: testdb Down
+          - listitem:
+            - time: 06:09:48
             - code: demo-clustera
             - text: demo-clustera-0 2/2 Terminating
           - listitem:
-            - time: 03:32:52
+            - time: 06:09:48
             - code: demo-clustera
             - text: Redis cluster RecoveryReset
           - listitem:
-            - time: 03:32:50
+            - time: 06:09:48
             - code: demo-clustera
             - text: spec.clusterRecovery set to true
           - listitem:
-            - time: 03:32:20
+            - time: 06:09:48
             - code: demo-clustera
             - text: Breaking demo-clustera (presenter)
           - listitem:
-            - time: 03:30:27
+            - time: 06:09:41
             - code: demo-clusterb
             - text: endpoints 10.244.1.2:11069
           - listitem:
-            - time: 03:30:25
+            - time: 06:09:41
             - code: demo-clustera
             - text: endpoints 10.244.0.2:11069
           - listitem:
-            - time: 03:29:50
-            - code: demo-clusterb
-            - text: API server reachable
-          - listitem:
-            - time: 03:29:50
-            - code: demo-clustera
-            - text: API server reachable
-          - listitem:
-            - time: 03:29:50
-            - code: demo-clustera
-            - text: endpoints 10.244.0.3:11069
-          - listitem:
-            - time: 03:29:50
+            - time: 06:09:41
             - code: demo-clusterb
             - text: demo-clusterb-0 2/2 Running; demo-clusterb-1 2/2 Running; demo-clusterb-2 2/2 Running; demo-clusterb-services-rigger-dh5tlswn26-c2p48 1/1 Running; demoapp-4x8p8wm2h7-bpzz7 1/1 Running; redis-enterprise-operator-rp65mz28xg-p4ldp 2/2 Running
           - listitem:
-            - time: 03:29:49
-            - code: demo-clusterb
-            - text: endpoints 10.244.0.3:11069
+            - time: 06:09:41
+            - code: demo-clustera
+            - text: Redis cluster Running
           - listitem:
-            - time: 03:29:49
+            - time: 06:09:41
             - code: demo-clustera
             - text: demo-clustera-0 2/2 Running; demo-clustera-1 2/2 Running; demo-clustera-2 2/2 Running; demo-clustera-services-rigger-dh5tlswn26-c2p48 1/1 Running; demoapp-4x8p8wm2h7-bpzz7 1/1 Running; redis-enterprise-operator-rp65mz28xg-p4ldp 2/2 Running
           - listitem:
-            - time: 03:29:48
+            - time: 06:09:41
             - code: demo-clusterb
             - text: Redis cluster Running
           - listitem:
-            - time: 03:29:48
+            - time: 06:09:41
+            - code: demo-clusterb
+            - text: endpoints 10.244.0.3:11069
+          - listitem:
+            - time: 06:09:41
+            - code: demo-clusterb
+            - text: API server reachable
+          - listitem:
+            - time: 06:09:41
             - code: demo-clustera
-            - text: Redis cluster Running
+            - text: API server reachable
           - listitem:
-            - time: 03:28:46
-            - code: demo-clusterb
+            - time: 06:09:41
+            - code: demo-clustera
+            - text: endpoints 10.244.0.3:11069
+          - listitem:
+            - time: 06:09:41
+            - code: demo-clustera
             - text: testdb Serving
           - listitem:
-            - time: 03:28:46
-            - code: demo-clustera
+            - time: 06:09:41
+            - code: demo-clusterb
             - text: testdb Serving
   - region "The shop's page":
     - combobox "The shop of":

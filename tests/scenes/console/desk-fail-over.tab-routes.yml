@@ -41,12 +41,12 @@
         - heading "Test clients, during the outage in demo-clustera" [level=2]
         - table:
           - rowgroup:
-            - row "test client, from 03:33:03 mostly got median wait served":
+            - row "test client, from 06:09:48 mostly got median wait served":
           - rowgroup:
-            - row "the library's defaults an error 142.1 s 0 of 71":
-            - row "a short timeout and a circuit breaker an error 0.2 ms 0 of 780":
-            - row "the same, and failover in the client a reply 189 ms 780 of 780":
-        - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 142.1 s. A client with failover got a reply in 189 ms."
+            - row "the library's defaults an error 5.4 s 0 of 245":
+            - row "a short timeout and a circuit breaker an error 0.2 ms 0 of 274":
+            - row "the same, and failover in the client a reply 3.2 ms 274 of 274":
+        - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5.4 s. A client with failover got a reply in 3.2 ms."
         - group: ▸ All test requests, by route
   - region "The shop's page":
     - combobox "The shop of":

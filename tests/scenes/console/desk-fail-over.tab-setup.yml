@@ -39,7 +39,7 @@
     - tabpanel "Setup":
       - group:
         - button "Check the setup"
-        - status: 1 of 10 checks failed at 03:37:31.
+        - status: 1 of 10 checks failed at 06:10:30.
       - heading "demo-clustera" [level=2]
       - list:
         - listitem:

@@ -8,7 +8,7 @@
           - button "✓ Break"
         - listitem:
           - button "✓ Watch" [expanded]
-          - paragraph: "Kubernetes recreates the pods, and soon every check is green. But the operator recovers only the cluster. The database stays down until it is repaired, which only auto_recovery does without a person. You predicted “works”. The shop timed out: all 3 pods were ready, but the database did not reply. With the defaults, your request waits 5.8 s for an error. With a timeout, your request waits 1.8 s for an error."
+          - paragraph: "Kubernetes recreates the pods, and soon every check is green. But the operator recovers only the cluster. The database stays down until it is repaired, which only auto_recovery does without a person. You predicted “works”. The shop timed out: all 3 pods were ready, but the database did not reply. With the defaults, your request waits 5.4 s for an error. With a timeout, your request waits 1 s for an error."
         - listitem:
           - paragraph: Fail over
           - heading "The shop is back. A plain client may not be." [level=2]
@@ -60,16 +60,16 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 9m6s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 51s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 4m6s":
-            - row "demo-clustera-1 2/2 Running 0 3m4s":
-            - row "demo-clustera-2 2/2 Running 0 2m59s":
+            - row "demo-clustera-0 2/2 Running 0 43s":
+            - row "demo-clustera-1 2/2 Running 0 37s":
+            - row "demo-clustera-2 2/2 Running 0 36s":
       - heading "testdb-federated endpoints" [level=3]
       - list:
         - listitem:
@@ -81,8 +81,8 @@
           - code: 10.244.1.2
           - text: Serving
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 55 s, then 200 for at least 36 s, then 500 for at least 7 s, then 500 for at least 6 s, then 500 for at least 9 s, then 500 for at least 1 min 10 s, then 504 for at least 2 min 35 s, then 504 for at least 0.3 s, then 200 for 9 s."
-        - listitem: "Database in demo-clustera: serving for at least 55 s, then serving for at least 35 s, then down for at least 7 s, then down for at least 6 s, then down for at least 9 s, then down for at least 1 min 10 s, then silent for at least 2 min 34 s, then silent for at least 10 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 7 s, then 500 for 9 s, then 504 for 30 s, then 200 for 3 s."
+        - listitem: "Database in demo-clustera: serving for at least 7 s, then down for 10 s, then silent for 32 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -137,20 +137,17 @@
 #   demo-clustera
 #   Shop
 #   200
+#   500 · 9 s
+#   504 · 30 s
 #   200
-#   500
-#   504
 #   Database
 #   serving
-#   serving
-#   down
-#   silent
-#   −6:00
-#   −5:00
-#   −4:00
-#   −3:00
-#   −2:00
+#   down · 10 s
+#   silent · 32 s
 #   −1:00
+#   −0:45
+#   −0:30
+#   −0:15
 #   now
 #   Break
 #   Fail over

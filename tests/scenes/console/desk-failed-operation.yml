@@ -67,17 +67,17 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 RecoveringFirstPod Valid 26s":
+            - row "demo-clustera 3 7.22.0-28 RecoveringFirstPod Valid 14s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 0/2 Pending 0 9s":
+            - row "demo-clustera-0 0/2 Pending 0 10s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 15 s, then 500 for 10 s."
-        - listitem: "Database in demo-clustera: serving for at least 15 s, then down for 10 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 3 s, then 500 for 10 s."
+        - listitem: "Database in demo-clustera: serving for at least 3 s, then down for 10 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -133,7 +133,6 @@
 #   200
 #   500 · 10 s
 #   Database
-#   serving
 #   down · 10 s
 #   −1:00
 #   −0:45

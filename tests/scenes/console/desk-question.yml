@@ -63,19 +63,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 8m15s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 46s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 3m15s":
-            - row "demo-clustera-1 2/2 Running 0 2m13s":
-            - row "demo-clustera-2 2/2 Running 0 2m8s":
+            - row "demo-clustera-0 2/2 Running 0 38s":
+            - row "demo-clustera-1 2/2 Running 0 32s":
+            - row "demo-clustera-2 2/2 Running 0 31s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 1 min 46 s, then 200 for at least 36 s, then 500 for at least 7 s, then 500 for at least 6 s, then 500 for at least 9 s, then 500 for at least 1 min 10 s, then 504 for 1 min 56 s."
-        - listitem: "Database in demo-clustera: serving for at least 1 min 46 s, then serving for at least 35 s, then down for at least 7 s, then down for at least 6 s, then down for at least 9 s, then down for at least 1 min 10 s, then silent for 1 min 55 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 7 s, then 500 for 9 s, then 504 for 28 s."
+        - listitem: "Database in demo-clustera: serving for at least 7 s, then down for 10 s, then silent for 27 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -97,7 +97,7 @@
 #   demo-clustera
 #   Shop
 #   504 Timeout
-#   for 1 min 56 s
+#   for 27 s
 #   Service
 #   testdb
 #   1 endpoint
@@ -129,19 +129,15 @@
 #   demo-clustera
 #   Shop
 #   200
-#   200
-#   500
-#   504 · 1 min 56 s
+#   500 · 9 s
+#   504 · 28 s
 #   Database
 #   serving
-#   serving
-#   down
-#   silent · 1 min 55 s
-#   −6:00
-#   −5:00
-#   −4:00
-#   −3:00
-#   −2:00
+#   down · 10 s
+#   silent · 27 s
 #   −1:00
+#   −0:45
+#   −0:30
+#   −0:15
 #   now
 #   Break

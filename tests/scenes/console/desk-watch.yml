@@ -60,19 +60,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 6m33s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 22s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 93s":
-            - row "demo-clustera-1 2/2 Running 0 31s":
-            - row "demo-clustera-2 2/2 Running 0 26s":
+            - row "demo-clustera-0 2/2 Running 0 14s":
+            - row "demo-clustera-1 2/2 Running 0 8s":
+            - row "demo-clustera-2 2/2 Running 0 7s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 28 s, then 200 for at least 36 s, then 500 for at least 7 s, then 500 for at least 6 s, then 500 for at least 9 s, then 500 for at least 1 min 10 s, then 504 for 14 s."
-        - listitem: "Database in demo-clustera: serving for at least 28 s, then serving for at least 35 s, then down for at least 7 s, then down for at least 6 s, then down for at least 9 s, then down for at least 1 min 10 s, then silent for 13 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 7 s, then 500 for 9 s, then 504 for 4 s."
+        - listitem: "Database in demo-clustera: serving for at least 7 s, then down for 10 s, then silent for 3 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -94,7 +94,7 @@
 #   demo-clustera
 #   Shop
 #   504 Timeout
-#   for 14 s
+#   for 3 s
 #   Service
 #   testdb
 #   1 endpoint
@@ -126,20 +126,14 @@
 #   demo-clustera
 #   Shop
 #   200
-#   200
-#   500
-#   500
+#   500 · 9 s
 #   504
 #   Database
 #   serving
-#   serving
-#   down
-#   silent
-#   −3:00
-#   −2:30
-#   −2:00
-#   −1:30
+#   down · 10 s
 #   −1:00
+#   −0:45
 #   −0:30
+#   −0:15
 #   now
 #   Break

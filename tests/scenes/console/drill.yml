@@ -9,7 +9,7 @@
         - listitem:
           - paragraph: Watch
           - heading "The pods are back. The database is not." [level=2]
-          - paragraph: The database in demo-clustera waits for a repair. The shop times out with 504.
+          - paragraph: The database in demo-clusterb waits for a repair. The shop times out with 504.
           - group:
             - button "Running a drill …" [disabled]
           - list:
@@ -36,8 +36,8 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 504 Timeout via testdb. Database: silent, needs repair. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clusterb: the shop returns 504 Timeout via testdb. Database: silent, needs repair. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "Replication between demo-clustera and demo-clusterb: paused."
       - group "demo-clustera":
         - link "Open shop":
@@ -55,29 +55,29 @@
           - button "Fail over" [disabled]
           - button "Repair" [disabled]
           - button "Break" [disabled]
-      - paragraph: "$ kubectl get rec # the Redis Enterprise cluster in demo-clustera"
+      - paragraph: "$ kubectl get rec # the Redis Enterprise cluster in demo-clusterb"
       - region "The rec of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 6m15s":
+            - row "demo-clusterb 3 7.22.0-28 Running Valid 22s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 25s":
-            - row "demo-clustera-1 2/2 Running 0 18s":
-            - row "demo-clustera-2 2/2 Running 0 13s":
+            - row "demo-clusterb-0 2/2 Running 0 8s":
+            - row "demo-clusterb-1 2/2 Running 0 7s":
+            - row "demo-clusterb-2 2/2 Running 0 6s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 40 s, then 200 for at least 46 s, then 500 for 26 s, then 504 for 5 s."
-        - listitem: "Database in demo-clustera: serving for at least 40 s, then serving for at least 44 s, then down for 27 s, then silent for 6 s."
+        - listitem: "Shop in demo-clusterb: 200 for at least 13 s, then 500 for 5 s, then 504 for 3 s."
+        - listitem: "Database in demo-clusterb: serving for at least 13 s, then down for 5 s, then silent for 3 s."
   - region "The shop's page":
     - combobox "The shop of":
-      - option "demo-clustera" [selected]
-      - option "demo-clusterb"
+      - option "demo-clustera"
+      - option "demo-clusterb" [selected]
     - button "Refresh"
     - iframe
   - paragraph: No attendees yet
@@ -94,12 +94,11 @@
 #   A
 #   demo-clustera
 #   Shop
-#   504 Timeout
-#   for 6 s
+#   200 OK
 #   Service
 #   testdb
 #   Database
-#   silent, needs repair
+#   serving
 #   3 of 3 pods ready
 #   quorum
 #   Redis Enterprise cluster (rec)
@@ -107,11 +106,12 @@
 #   B
 #   demo-clusterb
 #   Shop
-#   200 OK
+#   504 Timeout
+#   for 3 s
 #   Service
 #   testdb
 #   Database
-#   serving
+#   silent, needs repair
 #   3 of 3 pods ready
 #   quorum
 #   Redis Enterprise cluster (rec)
@@ -122,19 +122,17 @@
 #   paused
 #   no response
 # drawn:
-#   demo-clustera
+#   demo-clusterb
 #   Shop
 #   200
-#   200
-#   500 · 26 s
+#   500
 #   504
 #   Database
 #   serving
-#   serving
-#   down · 27 s
-#   −2:00
-#   −1:30
+#   down
 #   −1:00
+#   −0:45
 #   −0:30
+#   −0:15
 #   now
 #   Break

@@ -5,7 +5,7 @@
   - region "Emergency stop":
     - alert:
       - strong: Emergency stop
-      - text: By presenter at 03:31:35. Until the stop is lifted, you can only repair, reset, or end a fault.
+      - text: By presenter at 06:09:20. Until the stop is lifted, you can only repair, reset, or end a fault.
     - group:
       - text: Reason (shown to everyone)
       - textbox "Reason (shown to everyone)" [required]
@@ -44,7 +44,7 @@
       - list:
         - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "Replication between demo-clustera and demo-clusterb: lag 258 ms."
+        - listitem: "Replication between demo-clustera and demo-clusterb: lag 1 ms."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -67,19 +67,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 3m20s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 8s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 3m20s":
-            - row "demo-clustera-1 2/2 Running 0 3m20s":
-            - row "demo-clustera-2 2/2 Running 0 3m20s":
+            - row "demo-clustera-0 2/2 Running 0 8s":
+            - row "demo-clustera-1 2/2 Running 0 8s":
+            - row "demo-clustera-2 2/2 Running 0 8s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 42 s, then 200 for at least 1 min 15 s."
-        - listitem: "Database in demo-clustera: serving for at least 42 s, then serving for at least 1 min 15 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 7 s."
+        - listitem: "Database in demo-clustera: serving for at least 7 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -126,17 +126,15 @@
 #   Active-
 #   Active
 #   replication
-#   lag 258 ms
+#   lag 1 ms
 # drawn:
 #   demo-clustera
 #   Shop
 #   200
-#   200
 #   Database
 #   serving
-#   serving
-#   −2:00
-#   −1:30
 #   −1:00
+#   −0:45
 #   −0:30
+#   −0:15
 #   now

@@ -5,14 +5,14 @@
       - paragraph:
         - text: The outage
         - link "Replay":
-          - /url: /replay/20270109-033737-demo-clustera
+          - /url: /replay/20270109-061444-demo-clustera
         - link "Report":
-          - /url: /report/20270109-033737-demo-clustera
+          - /url: /report/20270109-061444-demo-clustera
       - list "Outline":
         - listitem:
           - button "✓ The ending" [expanded]
           - heading "The outage is over." [level=2]
-          - paragraph: A short timeout and a circuit breaker gave an error in 0.2 ms. The library's defaults gave no reply for 85 s.
+          - paragraph: A short timeout and a circuit breaker gave an error in 0.2 ms. The library's defaults gave no reply for 3 s.
           - paragraph:
             - link "Your page to take home":
               - /url: /takeaways
@@ -62,13 +62,13 @@
       - region "Takeaways":
         - list:
           - listitem: Ready pods are not a working database.
-          - listitem: Every call needs a timeout.
+          - listitem: Every call needs error handling.
           - listitem: The replica has to exist before the outage.
         - list:
-          - listitem: 1 min 31 s shop downtime
+          - listitem: 3 s shop downtime
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 13 s, then 500 for at least 32 s, then 500 for at least 10 s, then 504 for 47 s, then 200 for 26 s."
-        - listitem: "Database in demo-clustera: serving for at least 10 s, then down for at least 35 s, then down for at least 13 s, then silent for 1 min 2 s, then down for 0.3 s, then serving for 7 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 6 s, then 500 for 3 s, then 200 for 3 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 4 s, then serving for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -120,19 +120,15 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500
-#   500
-#   504 · 47 s
+#   500 · 3 s
 #   200
 #   Database
-#   down
-#   down
-#   silent · 1 min 2 s
+#   serving
+#   down · 4 s
+#   serving
+#   −0:05
 #   0:00
-#   0:30
-#   1:00
-#   1:30
-#   2:00
+#   0:05
 #   Break
 #   Fail over
 #   Repair

@@ -5,9 +5,9 @@
       - paragraph:
         - text: The outage
         - link "Replay":
-          - /url: /replay/20270109-033737-demo-clustera
+          - /url: /replay/20270109-061444-demo-clustera
         - link "Report":
-          - /url: /report/20270109-033737-demo-clustera
+          - /url: /report/20270109-061444-demo-clustera
       - list "Outline":
         - listitem:
           - button "✓ Back to the ending"
@@ -15,7 +15,7 @@
       - list "Lessons":
         - listitem:
           - button "✓ Lose one pod" [expanded]
-          - heading "One lost pod cost 3 seconds." [level=2]
+          - heading "One lost pod cost 1 second." [level=2]
           - paragraph: Another pod took over, and the lost one returned without a person.
           - group:
             - 'button "Next: Break it again, prepared"'
@@ -29,18 +29,18 @@
     - button "Other failures…"
     - group:
       - button "Start over"
-    - paragraph: One lost pod cost 3 seconds.
+    - paragraph: One lost pod cost 1 second.
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: 1 min 31 s shop downtime, all pods lost
-        - listitem: 3 s shop downtime, one pod lost
+        - listitem: 3 s shop downtime, all pods lost
+        - listitem: 1 s shop downtime, one pod lost
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 13 s, then 500 for at least 32 s, then 500 for at least 10 s, then 504 for 47 s, then 200 for 26 s."
-        - listitem: "Database in demo-clustera: serving for at least 10 s, then down for at least 35 s, then down for at least 13 s, then silent for 1 min 2 s, then down for 0.3 s, then serving for 7 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 6 s, then 500 for 3 s, then 200 for 3 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 4 s, then serving for 2 s."
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 6 s, then 500 for 3 s, then 200 for 5 s."
-        - listitem: "Database in demo-clustera: serving for at least 6 s, then down for 3 s, then serving for 4 s."
+        - listitem: "Shop in demo-clustera: 200 for 6 s, then 500 for 1.0 s, then 200 for 2 s."
+        - listitem: "Database in demo-clustera: down for 4 s, then serving for 5 s, then down for 0.2 s, then serving for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -61,25 +61,24 @@
 #   All pods lost: demo-clustera
 #   Shop
 #   200
-#   500
-#   500
-#   504 · 47 s
+#   500 · 3 s
 #   200
 #   Database
-#   down
-#   down
-#   silent · 1 min 2 s
+#   serving
+#   down · 4 s
+#   serving
+#   −0:05
 #   0:00
-#   0:30
-#   1:00
-#   1:30
-#   2:00
+#   0:05
 # drawn:
 #   One pod lost: demo-clustera
 #   Shop
+#   200
+#   500
+#   200
 #   Database
+#   serving
+#   serving
+#   −0:05
 #   0:00
-#   0:30
-#   1:00
-#   1:30
-#   2:00
+#   0:05

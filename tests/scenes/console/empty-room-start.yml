@@ -72,19 +72,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 68s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 6s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 68s":
-            - row "demo-clustera-1 2/2 Running 0 68s":
-            - row "demo-clustera-2 2/2 Running 0 68s":
+            - row "demo-clustera-0 2/2 Running 0 6s":
+            - row "demo-clustera-1 2/2 Running 0 6s":
+            - row "demo-clustera-2 2/2 Running 0 6s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 43 s, then 200 for at least 21 s."
-        - listitem: "Database in demo-clustera: serving for at least 43 s, then serving for at least 21 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 4 s."
+        - listitem: "Database in demo-clustera: serving for at least 4 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -136,12 +136,9 @@
 #   demo-clustera
 #   Shop
 #   200
-#   200
 #   Database
-#   serving
-#   serving
-#   −2:00
-#   −1:30
 #   −1:00
+#   −0:45
 #   −0:30
+#   −0:15
 #   now

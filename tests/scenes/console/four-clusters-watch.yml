@@ -78,19 +78,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 99s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 25s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 22s":
-            - row "demo-clustera-1 2/2 Running 0 19s":
-            - row "demo-clustera-2 2/2 Running 0 16s":
+            - row "demo-clustera-0 2/2 Running 0 8s":
+            - row "demo-clustera-1 2/2 Running 0 8s":
+            - row "demo-clustera-2 2/2 Running 0 7s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 1 min 10 s, then 500 for 11 s, then 504 for 12 s."
-        - listitem: "Database in demo-clustera: serving for at least 1 min 10 s, then down for 12 s, then silent for 11 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 13 s, then 500 for 5 s, then 504 for 3 s."
+        - listitem: "Database in demo-clustera: serving for at least 13 s, then down for 5 s, then silent for 3 s."
   - paragraph: No attendees yet
   - group:
     - text: Auto-refresh phones
@@ -137,16 +137,12 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 11 s
-#   504 · 12 s
+#   500 · 5 s
+#   504
 #   Database
 #   serving
-#   down · 12 s
-#   silent · 11 s
-#   −2:00
-#   −1:45
-#   −1:30
-#   −1:15
+#   down · 5 s
+#   silent
 #   −1:00
 #   −0:45
 #   −0:30

@@ -35,7 +35,7 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 504 Timeout via testdb. The Service has 1 endpoint. Database: silent for 5 s. Network fault: partition. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clustera: the shop returns 504 Timeout via testdb. The Service has 1 endpoint. Database: silent for 4 s. Network fault: partition. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "Replication between demo-clustera and demo-clusterb: active."
       - group "demo-clustera":
@@ -60,19 +60,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 13m":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 110s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 39s":
-            - row "demo-clustera-1 2/2 Running 0 7m34s":
-            - row "demo-clustera-2 2/2 Running 0 7m29s":
+            - row "demo-clustera-0 2/2 Running 0 20s":
+            - row "demo-clustera-1 2/2 Running 0 96s":
+            - row "demo-clustera-2 2/2 Running 0 95s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 1 min 18 s, then 500 for 5 s, then 200 for 31 s, then 504 for 5 s."
-        - listitem: "Database in demo-clustera: serving for 1 min 30 s, then down for 5 s, then serving for 31 s, then silent for 5 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 7 s, then 500 for 9 s, then 504 for 30 s, then 200 for 42 s, then 500 for 0.0 s, then 200 for 14 s, then 504 for 6 s."
+        - listitem: "Database in demo-clustera: serving for at least 7 s, then down for 10 s, then silent for 54 s, then down for 0.1 s, then serving for 17 s, then down for 0.4 s, then serving for 16 s, then silent for 4 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -94,12 +94,12 @@
 #   demo-clustera
 #   Shop
 #   504 Timeout
-#   for 5 s
+#   for 4 s
 #   Service
 #   testdb
 #   1 endpoint
 #   Database
-#   silent for 5 s
+#   silent for 4 s
 #   3 of 3 pods ready
 #   quorum
 #   Redis Enterprise cluster (rec)
@@ -126,8 +126,14 @@
 #   demo-clustera
 #   Shop
 #   200
+#   500
+#   504 · 30 s
 #   200
+#   200
+#   504
 #   Database
+#   down
+#   silent · 54 s
 #   serving
 #   serving
 #   −2:00
@@ -135,6 +141,7 @@
 #   −1:00
 #   −0:30
 #   now
+#   Repair
 #   Reset
 #   Pod kill
 #   Reset

@@ -49,8 +49,8 @@
           - text: Shop
         - group
       - list:
-        - listitem: "Shop in my-redis: 200 for at least 53 s, then 504 for 36 s, then 500 for 2 s."
-        - listitem: "Database in my-redis: serving for at least 53 s, then silent for 36 s, then down for 0.1 s, then silent for 0.0 s, then down for 2 s."
+        - listitem: "Shop in my-redis: 200 for at least 6 s, then 504 for 6 s, then 500 for 2 s."
+        - listitem: "Database in my-redis: serving for at least 6 s, then silent for 6 s, then down for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "my-redis" [selected]
@@ -80,12 +80,12 @@
 #   my-redis
 #   Shop
 #   200
-#   504 · 36 s
+#   504
 #   Database
 #   serving
-#   silent · 36 s
-#   −2:00
-#   −1:30
+#   silent
 #   −1:00
+#   −0:45
 #   −0:30
+#   −0:15
 #   now

@@ -45,15 +45,15 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "my-redis: the shop returns 504 Timeout via Redis client. Database: silent for 10 s."
+        - listitem: "my-redis: the shop returns 504 Timeout via Redis client. Database: silent for 4 s."
       - group "my-redis":
         - link "Open shop":
           - /url: /sites/my-redis
           - text: Shop
         - group
       - list:
-        - listitem: "Shop in my-redis: 200 for at least 53 s, then 504 for 10 s."
-        - listitem: "Database in my-redis: serving for at least 53 s, then silent for 10 s."
+        - listitem: "Shop in my-redis: 200 for at least 6 s, then 504 for 4 s."
+        - listitem: "Database in my-redis: serving for at least 6 s, then silent for 4 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "my-redis" [selected]
@@ -73,10 +73,10 @@
 #   my-redis
 #   Shop
 #   504 Timeout
-#   for 10 s
+#   for 4 s
 #   Redis client
 #   Database
-#   silent for 10 s
+#   silent for 4 s
 #   Your Redis server
 #   no response
 # drawn:
@@ -87,8 +87,8 @@
 #   Database
 #   serving
 #   silent
-#   −2:00
-#   −1:30
 #   −1:00
+#   −0:45
 #   −0:30
+#   −0:15
 #   now

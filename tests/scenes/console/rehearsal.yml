@@ -16,7 +16,7 @@
       - paragraph: Waiting for the pods in demo-clustera to come back.
       - paragraph: "Next: The pods return. In the lab, 500 turns into 504."
       - list:
-        - listitem: "demo-clustera: rec RecoveryReset · the operator is at work"
+        - listitem: "demo-clustera: rec RecoveringFirstPod · the operator is at work"
       - group: The same with kubectl
       - group: Pause, stop, clock and notes
       - group: Questions that audiences ask
@@ -27,7 +27,7 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 2 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveryReset."
+        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 2 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveringFirstPod."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "Replication between demo-clustera and demo-clusterb: paused."
       - group "demo-clustera":
@@ -52,26 +52,24 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 RecoveryReset Valid 11s":
+            - row "demo-clustera 3 7.22.0-28 RecoveringFirstPod Valid 29s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Terminating 0 11s":
-            - row "demo-clustera-1 0/2 Terminating 0 11s":
-            - row "demo-clustera-2 0/2 Terminating 0 11s":
+            - row "demo-clustera-0 0/2 Pending 0 2s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 7 s, then 500 for 2 s."
-        - listitem: "Database in demo-clustera: serving for at least 7 s, then down for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 26 s, then 500 for 2 s."
+        - listitem: "Database in demo-clustera: serving for at least 26 s, then down for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
       - option "demo-clusterb"
     - button "Refresh"
     - iframe
-  - paragraph: 1 attendee sees 500
+  - paragraph: 1 has not refreshed
   - group:
     - text: Auto-refresh phones
     - combobox "Auto-refresh phones":
@@ -94,8 +92,8 @@
 #   down for 2 s
 #   0 of 3 pods
 #   no quorum
-#   rec deletes its pods
-#   RecoveryReset
+#   Redis cluster
+#   RecoveringFirstPod
 #   B
 #   demo-clusterb
 #   Shop
@@ -107,7 +105,7 @@
 #   serving
 #   3 of 3 pods ready
 #   quorum
-#   Redis cluster (rec)
+#   Redis cluster
 #   Running
 #   Active-
 #   Active

@@ -55,7 +55,7 @@
     - tabpanel "Setup":
       - group:
         - button "Check the setup"
-        - status: 1 of 19 checks failed at 03:31:50.
+        - status: 1 of 19 checks failed at 06:11:43.
       - heading "demo-clustera" [level=2]
       - list:
         - listitem:

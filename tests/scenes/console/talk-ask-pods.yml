@@ -7,7 +7,7 @@
     - group "The guide's text":
       - heading "Healthy, slide 1 of 1" [level=2]
       - paragraph:
-        - timer "Length of the talk": 0:11
+        - timer "Length of the talk": 0:04
         - text: until 2:00
       - paragraph:
         - strong: Predict, on your phone.

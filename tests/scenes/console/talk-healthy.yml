@@ -31,7 +31,7 @@
       - list:
         - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "Replication between demo-clustera and demo-clusterb: lag 2 ms."
+        - listitem: "Replication between demo-clustera and demo-clusterb: lag 0 ms."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -54,19 +54,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 44s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 43s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 36s":
-            - row "demo-clustera-1 2/2 Running 0 30s":
-            - row "demo-clustera-2 2/2 Running 0 29s":
+            - row "demo-clustera-0 2/2 Running 0 16s":
+            - row "demo-clustera-1 2/2 Running 0 13s":
+            - row "demo-clustera-2 2/2 Running 0 12s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 26 s."
-        - listitem: "Database in demo-clustera: serving for 24 s."
+        - listitem: "Shop in demo-clustera: 200 for 10 s."
+        - listitem: "Database in demo-clustera: serving for 10 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -113,7 +113,7 @@
 #   Active-
 #   Active
 #   replication
-#   lag 2 ms
+#   lag 0 ms
 # drawn:
 #   demo-clustera
 #   Shop

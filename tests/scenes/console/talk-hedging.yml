@@ -7,7 +7,7 @@
     - group "The guide's text":
       - heading "Fail over, slide 3 of 3" [level=2]
       - paragraph:
-        - timer "Length of the talk": 2:08
+        - timer "Length of the talk": 0:55
         - text: until 10:00
       - paragraph:
         - text: I add

@@ -4,7 +4,7 @@
     - group "The guide's text":
       - heading "Lose one pod" [level=2]
       - paragraph:
-        - timer "Length of the talk": 2:24
+        - timer "Length of the talk": 1:12
         - text: skip this
       - paragraph:
         - text: This time I delete only one pod.
@@ -29,9 +29,9 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 2 s. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. Database: serving. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "Replication between demo-clustera and demo-clusterb: paused."
+        - listitem: "Replication between demo-clustera and demo-clusterb: active."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -54,26 +54,25 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 3m6s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 114s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 0/2 Terminating 0 2m8s":
-            - row "demo-clustera-1 2/2 Running 0 2m":
-            - row "demo-clustera-2 2/2 Running 0 119s":
+            - row "demo-clustera-1 2/2 Running 0 64s":
+            - row "demo-clustera-2 2/2 Running 0 63s":
       - list:
-        - listitem: "Shop in demo-clustera: 500 for 13 s, then 504 for 53 s, then 200 for 1 min 1 s, then 500 for 0.4 s, then 200 for 1 s."
-        - listitem: "Database in demo-clustera: down for 13 s, then silent for 1 min 25 s, then down for 0.1 s, then serving for 28 s, then down for 0.4 s, then serving for 1 s."
+        - listitem: "Shop in demo-clustera: 200 for 14 s, then 500 for 8 s, then 504 for 26 s, then 200 for 31 s, then 500 for 0.2 s, then 200 for 2 s."
+        - listitem: "Database in demo-clustera: serving for 13 s, then down for 8 s, then silent for 43 s, then serving for 14 s, then down for 0.2 s, then serving for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
       - option "demo-clusterb"
     - button "Refresh"
     - iframe
-  - paragraph: 1 attendee sees the shop
+  - paragraph: 1 has not refreshed
   - group:
     - text: Auto-refresh phones
     - combobox "Auto-refresh phones":
@@ -87,13 +86,11 @@
 #   A
 #   demo-clustera
 #   Shop
-#   500 Error
-#   for 2 s
+#   200 OK
 #   Service
 #   testdb
-#   no endpoint
 #   Database
-#   down for 2 s
+#   serving
 #   2 of 3 pods ready
 #   quorum
 #   Redis Enterprise cluster (rec)
@@ -114,15 +111,18 @@
 #   Active-
 #   Active
 #   replication
-#   paused
-#   refused
+#   active
 # drawn:
 #   demo-clustera
 #   Shop
-#   504 · 53 s
+#   200
+#   500
+#   504 · 26 s
 #   200
 #   Database
-#   silent · 1 min 25 s
+#   serving
+#   down
+#   silent · 43 s
 #   serving
 #   −2:00
 #   −1:30

@@ -4,7 +4,7 @@
     - group "The guide's text":
       - heading "Break it again, prepared" [level=2]
       - paragraph:
-        - timer "Length of the talk": 2:47
+        - timer "Length of the talk": 1:24
         - text: skip this
       - paragraph:
         - text: Now I set up the failover first, and then I delete all pods again.
@@ -15,7 +15,7 @@
         - button "Break it again, prepared …" [disabled]
       - paragraph: Press nothing. The lesson ends by itself.
       - list:
-        - listitem: "demo-clustera: rec RecoveringFirstPod · the operator is at work"
+        - listitem: "demo-clustera: rec RecoveryReset · the operator is at work"
       - group:
         - button "Cancel"
       - group: Connect kubectl
@@ -28,7 +28,7 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 200 OK via testdb-federated, served by the database in demo-clusterb. The Service has 1 endpoint. Database: down for 3 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveringFirstPod."
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb-federated, served by the database in demo-clusterb. The Service has 2 endpoints. Database: down for 2 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveryReset."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "Replication between demo-clustera and demo-clusterb: paused."
       - group "demo-clustera":
@@ -53,17 +53,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 RecoveringFirstPod Valid 3m29s":
+            - row "demo-clustera 3 7.22.0-28 RecoveryReset Valid 2m5s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 0/2 Pending 0 3s":
+            - row "demo-clustera-0 2/2 Terminating 0 14s":
+            - row "demo-clustera-1 2/2 Terminating 0 75s":
+            - row "demo-clustera-2 2/2 Terminating 0 74s":
       - list:
-        - listitem: "Shop in demo-clustera: 504 for 53 s, then 200 for 1 min 1 s, then 500 for 0.4 s, then 200 for 24 s."
-        - listitem: "Database in demo-clustera: silent for 1 min 25 s, then down for 0.1 s, then serving for 28 s, then down for 0.4 s, then serving for 21 s, then down for 3 s."
+        - listitem: "Shop in demo-clustera: 200 for 14 s, then 500 for 8 s, then 504 for 26 s, then 200 for 31 s, then 500 for 0.2 s, then 200 for 13 s."
+        - listitem: "Database in demo-clustera: serving for 13 s, then down for 8 s, then silent for 43 s, then serving for 14 s, then down for 0.2 s, then serving for 11 s, then down for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -88,13 +90,13 @@
 #   via demo-clusterb
 #   Service
 #   testdb-federated
-#   1 endpoint
+#   2 endpoints
 #   Database
-#   down for 3 s
+#   down for 2 s
 #   0 of 3 pods
 #   no quorum
-#   Redis cluster
-#   RecoveringFirstPod
+#   rec deletes its pods
+#   RecoveryReset
 #   B
 #   demo-clusterb
 #   Shop
@@ -106,7 +108,7 @@
 #   serving
 #   3 of 3 pods ready
 #   quorum
-#   Redis cluster
+#   Redis cluster (rec)
 #   Running
 #   Active-
 #   Active
@@ -116,11 +118,15 @@
 # drawn:
 #   demo-clustera
 #   Shop
-#   504 · 53 s
+#   200
+#   500
+#   504 · 26 s
 #   200
 #   200
 #   Database
-#   silent · 1 min 25 s
+#   serving
+#   down
+#   silent · 43 s
 #   serving
 #   serving
 #   −2:00

@@ -4,7 +4,7 @@
     - group "The guide's text":
       - heading "Cut the link" [level=2]
       - paragraph:
-        - timer "Length of the talk": 3:24
+        - timer "Length of the talk": 1:48
         - text: skip this
       - paragraph:
         - strong: The counts drifted apart, and met again.
@@ -13,7 +13,7 @@
         - strong: the databases have merged their counts
         - text: . Active-Active lost no visit.
       - heading "The counts drifted apart, and met again." [level=2]
-      - paragraph: "Replication was cut for 5 s, and no shop had downtime. Visits before the cut: 107. During it: 43 in demo-clustera and 19 in demo-clusterb. After it: 1."
+      - paragraph: "Replication was cut for 5 s, and no shop had downtime. Visits before the cut: 69. During it: 46 in demo-clustera and 20 in demo-clusterb. After it: 2."
       - group:
         - button "Back to the takeaways"
         - button "Play it again"
@@ -28,10 +28,10 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: 170 visits in each database
+        - listitem: 137 visits in each database
         - listitem: 0 visits lost
       - list:
-        - listitem: While the link was cut, the counts reached 150 in demo-clustera and 126 in demo-clusterb. At the end, there were 170 in both.
+        - listitem: While the link was cut, the counts reached 115 in demo-clustera and 89 in demo-clusterb. At the end, there were 137 in both.
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -50,8 +50,8 @@
       - option "every 30 s"
 # drawn:
 #   link cut
-#   demo-clustera: 150
-#   demo-clusterb: 126
-#   170 in both
+#   demo-clustera: 115
+#   demo-clusterb: 89
+#   137 in both
 #   0:00
-#   0:09
+#   0:08

@@ -4,14 +4,14 @@
     - group "The guide's text":
       - heading "Cut the link" [level=2]
       - paragraph:
-        - timer "Length of the talk": 3:13
+        - timer "Length of the talk": 1:41
         - text: skip this
       - paragraph:
         - text: Now the databases cannot reach each other.
         - strong: Each keeps taking writes
         - text: ", so their counts drift apart."
-      - heading "Every database has the same count." [level=2]
-      - paragraph: Each visit is a write, and replication carries it to the others.
+      - heading "Now each database counts alone." [level=2]
+      - paragraph: The link is cut, and Active-Active takes writes on both sides.
       - group:
         - button "Cut the link …" [disabled]
       - paragraph: Press nothing. The lesson ends by itself.
@@ -23,12 +23,12 @@
     - button "Other failures…"
     - group:
       - button "Start over"
-    - paragraph: Cut the link. Every database has the same count.
+    - paragraph: Cut the link. Now each database counts alone.
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: 107 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: 107 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: 75 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: 71 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "Replication between demo-clustera and demo-clusterb: link cut."
       - group "demo-clustera":
         - link "Open shop":
@@ -52,19 +52,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 3m55s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 2m22s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 29s":
-            - row "demo-clustera-1 2/2 Running 0 21s":
-            - row "demo-clustera-2 2/2 Running 0 20s":
+            - row "demo-clustera-0 2/2 Running 0 19s":
+            - row "demo-clustera-1 2/2 Running 0 15s":
+            - row "demo-clustera-2 2/2 Running 0 14s":
       - list:
-        - listitem: "Shop in demo-clustera: 504 for 53 s, then 200 for 1 min 1 s, then 500 for 0.4 s, then 200 for 50 s."
-        - listitem: "Database in demo-clustera: silent for 1 min 25 s, then down for 0.1 s, then serving for 28 s, then down for 0.4 s, then serving for 21 s, then down for 13 s, then serving for 16 s."
+        - listitem: "Shop in demo-clustera: 200 for 14 s, then 500 for 8 s, then 504 for 26 s, then 200 for 31 s, then 500 for 0.2 s, then 200 for 30 s."
+        - listitem: "Database in demo-clustera: serving for 13 s, then down for 8 s, then silent for 43 s, then serving for 14 s, then down for 0.2 s, then serving for 11 s, then down for 8 s, then serving for 11 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -90,7 +90,7 @@
 #   testdb
 #   1 endpoint
 #   Database
-#   107 visits
+#   75 visits
 #   3 of 3 pods ready
 #   quorum
 #   Redis Enterprise cluster (rec)
@@ -103,7 +103,7 @@
 #   testdb
 #   1 endpoint
 #   Database
-#   107 visits
+#   71 visits
 #   3 of 3 pods ready
 #   quorum
 #   Redis Enterprise cluster (rec)
@@ -115,11 +115,15 @@
 # drawn:
 #   demo-clustera
 #   Shop
-#   504
+#   200
+#   500
+#   504 · 26 s
 #   200
 #   200
 #   Database
-#   silent · 1 min 25 s
+#   serving
+#   down
+#   silent · 43 s
 #   serving
 #   serving
 #   down

@@ -7,7 +7,7 @@
     - group "The guide's text":
       - heading "Fail over, slide 1 of 3" [level=2]
       - paragraph:
-        - timer "Length of the talk": 1:50
+        - timer "Length of the talk": 0:49
         - text: until 10:00
       - paragraph: The shop is back, but a simpler client may not be.
       - paragraph:
@@ -32,8 +32,8 @@
   - region "Live state":
     - tabpanel "Slide":
       - heading "The only phone gets a reply." [level=2]
-      - paragraph: The Service chooses a database once for each connection. Each phone keeps its connection.
-      - paragraph: 1 reply within 0.6 ms
+      - paragraph: The Service chooses a database once for each connection. Unlike the shop, each phone keeps its one connection.
+      - paragraph: 1 reply within 7.9 ms
       - paragraph:
         - text: Service
         - code: testdb-federated

@@ -4,14 +4,14 @@
     - group "The guide's text":
       - heading "Repair, act 5 of 6" [level=2]
       - paragraph:
-        - timer "Length of the talk": 0:40
+        - timer "Length of the talk": 1:02
         - text: until 10:45
       - paragraph:
         - text: The operator restores the cluster, but
         - strong: the database needs its own recovery
-        - text: ", with rladmin."
-      - paragraph: Its disk has a snapshot or a log of its data, but only up to the break.
-      - paragraph: Only the other copies have what was written since, so it catches up from them, and serves again.
+        - text: .
+      - paragraph: Its disk has a snapshot or a log, but only up to the break.
+      - paragraph: It gets the newer writes from the other copies, and serves again.
       - heading "It takes a person to repair the database." [level=2]
       - paragraph: The database in demo-clustera is serving again. Its data was resynced from demo-clusterb.
       - group:
@@ -54,19 +54,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 78s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 103s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 37s":
-            - row "demo-clustera-1 2/2 Running 0 36s":
-            - row "demo-clustera-2 2/2 Running 0 34s":
+            - row "demo-clustera-0 2/2 Running 0 56s":
+            - row "demo-clustera-1 2/2 Running 0 53s":
+            - row "demo-clustera-2 2/2 Running 0 52s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 14 s, then 500 for 7 s, then 504 for 13 s, then 200 for 17 s."
-        - listitem: "Database in demo-clustera: serving for 11 s, then down for 7 s, then silent for 24 s, then down for 0.2 s, then serving for 6 s."
+        - listitem: "Shop in demo-clustera: 200 for 14 s, then 500 for 8 s, then 504 for 26 s, then 200 for 22 s."
+        - listitem: "Database in demo-clustera: serving for 13 s, then down for 8 s, then silent for 43 s, then serving for 5 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -119,11 +119,12 @@
 #   Shop
 #   200
 #   500
-#   504 · 13 s
+#   504 · 26 s
 #   200
 #   Database
 #   serving
-#   silent · 24 s
+#   down
+#   silent · 43 s
 #   −2:00
 #   −1:30
 #   −1:00

@@ -7,7 +7,7 @@
     - group "The guide's text":
       - heading "Fail over, slide 2 of 3" [level=2]
       - paragraph:
-        - timer "Length of the talk": 1:43
+        - timer "Length of the talk": 0:51
         - text: until 10:00
       - paragraph: "Some got a reply: a connection goes to any of the Service's 2 ready endpoints, and only 1 replied."
       - paragraph:

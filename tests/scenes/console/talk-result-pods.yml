@@ -7,7 +7,7 @@
     - group "The guide's text":
       - heading "Watch, slide 1 of 4" [level=2]
       - paragraph:
-        - timer "Length of the talk": 0:46
+        - timer "Length of the talk": 0:21
         - text: until 4:00
       - paragraph: "The shop timed out: all 3 pods were ready, but the database did not reply."
       - paragraph:

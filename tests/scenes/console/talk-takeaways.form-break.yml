@@ -87,12 +87,12 @@
           - listitem: Every call needs a timeout.
           - listitem: The replica has to exist before the outage.
         - list:
-          - listitem: 1 min 6 s shop downtime, with the talk's pauses
-          - listitem: 31 requests failed
+          - listitem: 34 s shop downtime, with the talk's pauses
+          - listitem: 17 requests failed
           - listitem: 0 writes lost
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 13 s, then 504 for 53 s, then 200 for 46 s."
-        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 13 s, then silent for 1 min 25 s, then down for 0.1 s, then serving for 13 s."
+        - listitem: "Shop in demo-clustera: 200 for 14 s, then 500 for 8 s, then 504 for 26 s, then 200 for 26 s."
+        - listitem: "Database in demo-clustera: serving for 14 s, then down for 8 s, then silent for 43 s, then serving for 9 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -143,17 +143,19 @@
 # drawn:
 #   demo-clustera
 #   Shop
-#   500 · 13 s
-#   504 · 53 s
+#   200
+#   500 · 8 s
+#   504 · 26 s
 #   200
 #   Database
-#   down
-#   silent · 1 min 25 s
+#   down · 8 s
+#   silent · 43 s
 #   serving
 #   0:00
+#   0:15
 #   0:30
+#   0:45
 #   1:00
-#   1:30
 #   Break
 #   Fail over
 #   Repair

@@ -4,7 +4,7 @@
     - group "The guide's text":
       - heading "Takeaways" [level=2]
       - paragraph:
-        - timer "Length of the talk": 2:11
+        - timer "Length of the talk": 1:08
         - text: until 12:00
       - paragraph: Here are three things to take home.
       - paragraph:
@@ -13,10 +13,10 @@
         - strong: Every call needs a timeout.
       - paragraph:
         - strong: The replica has to exist before the outage.
-      - paragraph: "A short timeout and a circuit breaker made the error fast: 0.1 ms instead of 5 s."
+      - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5.4 s."
       - paragraph: Your phone offers a page with all this, and a program to try. Save it now, because it goes when my laptop does.
       - heading "The outage is over." [level=2]
-      - paragraph: "A short timeout and a circuit breaker made the error fast: 0.1 ms instead of 5 s."
+      - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5.4 s."
       - group:
         - 'button "Next: Lose one pod"'
       - paragraph: Press forward (→) to start Lose one pod.
@@ -55,12 +55,12 @@
           - listitem: Every call needs a timeout.
           - listitem: The replica has to exist before the outage.
         - list:
-          - listitem: 1 min 6 s shop downtime, with the talk's pauses
-          - listitem: 31 requests failed
+          - listitem: 34 s shop downtime, with the talk's pauses
+          - listitem: 17 requests failed
           - listitem: 0 writes lost
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 13 s, then 504 for 53 s, then 200 for 46 s."
-        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 13 s, then silent for 1 min 25 s, then down for 0.1 s, then serving for 13 s."
+        - listitem: "Shop in demo-clustera: 200 for 14 s, then 500 for 8 s, then 504 for 26 s, then 200 for 26 s."
+        - listitem: "Database in demo-clustera: serving for 14 s, then down for 8 s, then silent for 43 s, then serving for 9 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -111,17 +111,19 @@
 # drawn:
 #   demo-clustera
 #   Shop
-#   500 · 13 s
-#   504 · 53 s
+#   200
+#   500 · 8 s
+#   504 · 26 s
 #   200
 #   Database
-#   down
-#   silent · 1 min 25 s
+#   down · 8 s
+#   silent · 43 s
 #   serving
 #   0:00
+#   0:15
 #   0:30
+#   0:45
 #   1:00
-#   1:30
 #   Break
 #   Fail over
 #   Repair

@@ -7,7 +7,7 @@
     - group "The guide's text":
       - heading "Watch, slide 3 of 4" [level=2]
       - paragraph:
-        - timer "Length of the talk": 1:12
+        - timer "Length of the talk": 0:34
         - text: until 6:00
       - paragraph:
         - text: I add
@@ -34,13 +34,13 @@
     - paragraph: Watch, slide 3 of 4. The pods are back. The database is not.
   - region "Live state":
     - tabpanel "Slide":
-      - heading "With a timeout, your phone waits 1 s for an error." [level=2]
+      - heading "With a timeout, your phone waits 999 ms for an error." [level=2]
       - text: var pipeline = new ResiliencePipelineBuilder()
       - mark: .AddTimeout(TimeSpan.FromSeconds(1))
       - text: ".Build(); await pipeline.ExecuteAsync(token => db.Strings.GetAsync(Key, cancellationToken: token));"
       - list:
-        - listitem: library's defaults 5.9 s
-        - listitem: with a timeout 1 s
+        - listitem: library's defaults 5.7 s
+        - listitem: with a timeout 999 ms
         - listitem: the shop's breaker 0.2 ms
       - paragraph: The database is silent, so the request fails. It only fails sooner. The shop's circuit breaker knows of the failure, and does not even try.
   - region "The shop's page":

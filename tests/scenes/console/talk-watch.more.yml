@@ -5,16 +5,16 @@
     - group "The guide's text":
       - heading "Watch, act 3 of 6" [level=2]
       - paragraph:
-        - timer "Length of the talk": 0:32
+        - timer "Length of the talk": 0:16
         - text: until 3:15
       - paragraph: Every pod is green.
       - paragraph:
         - strong: The pods are back, but the database is not.
-      - paragraph: Three pods are one endpoint, because the Service selects only the pod with the database's proxy.
+      - paragraph: Only one has the database's proxy, so the Service has one endpoint.
       - paragraph:
         - text: The shop's probe times out, so its
         - strong: circuit breaker
-        - text: is open, and nobody waits for the 504.
+        - text: is open, and nobody waits.
       - heading "The pods are back. The database is not." [level=2]
       - paragraph: "The database in demo-clustera waits for a repair. The Service has an endpoint, but nothing replies: 504."
       - group:

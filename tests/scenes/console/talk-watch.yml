@@ -4,16 +4,16 @@
     - group "The guide's text":
       - heading "Watch, act 3 of 6" [level=2]
       - paragraph:
-        - timer "Length of the talk": 0:32
+        - timer "Length of the talk": 0:16
         - text: until 3:15
       - paragraph: Every pod is green.
       - paragraph:
         - strong: The pods are back, but the database is not.
-      - paragraph: Three pods are one endpoint, because the Service selects only the pod with the database's proxy.
+      - paragraph: Only one has the database's proxy, so the Service has one endpoint.
       - paragraph:
         - text: The shop's probe times out, so its
         - strong: circuit breaker
-        - text: is open, and nobody waits for the 504.
+        - text: is open, and nobody waits.
       - heading "The pods are back. The database is not." [level=2]
       - paragraph: "The database in demo-clustera waits for a repair. The Service has an endpoint, but nothing replies: 504."
       - group:
@@ -56,19 +56,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 74s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 57s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 16s":
-            - row "demo-clustera-1 2/2 Running 0 8s":
-            - row "demo-clustera-2 2/2 Running 0 7s":
+            - row "demo-clustera-0 2/2 Running 0 10s":
+            - row "demo-clustera-1 2/2 Running 0 7s":
+            - row "demo-clustera-2 2/2 Running 0 6s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 40 s, then 500 for 13 s, then 504 for 3 s."
-        - listitem: "Database in demo-clustera: serving for 38 s, then down for 13 s, then silent for 3 s."
+        - listitem: "Shop in demo-clustera: 200 for 14 s, then 500 for 8 s, then 504 for 2 s."
+        - listitem: "Database in demo-clustera: serving for 13 s, then down for 8 s, then silent for 3 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -122,13 +122,13 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 13 s
+#   500 · 8 s
 #   Database
 #   serving
-#   down
-#   −2:00
-#   −1:30
+#   down · 8 s
 #   −1:00
+#   −0:45
 #   −0:30
+#   −0:15
 #   now
 #   Break

@@ -74,16 +74,16 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 6m32s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 44s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 2m40s":
-            - row "demo-clustera-1 2/2 Running 0 2m27s":
-            - row "demo-clustera-2 2/2 Running 0 2m21s":
+            - row "demo-clustera-0 2/2 Running 0 27s":
+            - row "demo-clustera-1 2/2 Running 0 26s":
+            - row "demo-clustera-2 2/2 Running 0 25s":
       - heading "testdb-federated endpoints" [level=3]
       - list:
         - listitem:
@@ -95,8 +95,8 @@
           - code: 10.244.1.2
           - text: Serving
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 1 min 12 s, then 500 for 44 s, then 504 for 2 min, then 200 for 3 s."
-        - listitem: "Database in demo-clustera: serving for at least 1 min 12 s, then down for 45 s, then silent for 2 min 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 16 s, then 500 for 6 s, then 504 for 19 s, then 200 for 2 s."
+        - listitem: "Database in demo-clustera: serving for at least 16 s, then down for 6 s, then silent for 21 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -141,16 +141,16 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 44 s
-#   504 · 2 min
+#   500
+#   504 · 19 s
 #   Database
 #   serving
-#   down · 45 s
-#   silent · 2 min 2 s
-#   −4:00
-#   −3:00
-#   −2:00
+#   down
+#   silent · 21 s
 #   −1:00
+#   −0:45
+#   −0:30
+#   −0:15
 #   now
 #   Break
 #   Fail over

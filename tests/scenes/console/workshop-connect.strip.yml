@@ -32,11 +32,6 @@
           - button "Second drill"
       - heading "Look at your cluster." [level=2]
       - paragraph: A rec is a Redis Enterprise cluster, and its three numbered pods run the database testdb.
-      - status:
-        - paragraph:
-          - strong: Not yet.
-          - text: No kubectl has called this lab. Set KUBECONFIG in the terminal that runs your commands.
-        - group: Show the fix
       - paragraph: "In your terminal:"
       - code: export KUBECONFIG=…
       - button "Copy the command": Copy
@@ -54,7 +49,7 @@
       - list:
         - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "Replication between demo-clustera and demo-clusterb: lag 197 ms."
+        - listitem: "Replication between demo-clustera and demo-clusterb: lag 0 ms."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -95,4 +90,4 @@
 #   Active-
 #   Active
 #   replication
-#   lag 197 ms
+#   lag 0 ms

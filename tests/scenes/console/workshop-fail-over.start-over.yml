@@ -73,19 +73,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 4m39s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 26s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 47s":
-            - row "demo-clustera-1 2/2 Running 0 34s":
-            - row "demo-clustera-2 2/2 Running 0 28s":
+            - row "demo-clustera-0 2/2 Running 0 9s":
+            - row "demo-clustera-1 2/2 Running 0 8s":
+            - row "demo-clustera-2 2/2 Running 0 7s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 1 min 5 s, then 500 for 44 s, then 504 for 10 s."
-        - listitem: "Database in demo-clustera: serving for at least 1 min 5 s, then down for 45 s, then silent for 9 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 16 s, then 500 for 6 s, then 504 for 3 s."
+        - listitem: "Database in demo-clustera: serving for at least 16 s, then down for 6 s, then silent for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -108,7 +108,7 @@
 #   demo-clustera
 #   Shop
 #   504 Timeout
-#   for 10 s
+#   for 2 s
 #   Service
 #   testdb
 #   1 endpoint
@@ -140,15 +140,13 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 44 s
-#   504
+#   500
 #   Database
 #   serving
-#   down · 45 s
-#   silent
-#   −2:00
-#   −1:30
+#   down
 #   −1:00
+#   −0:45
 #   −0:30
+#   −0:15
 #   now
 #   Break

@@ -73,7 +73,7 @@
 #   demo-clustera
 #   Shop
 #   504 Timeout
-#   for 10 s
+#   for 2 s
 #   Service
 #   testdb
 #   1 endpoint

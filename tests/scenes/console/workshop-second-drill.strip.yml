@@ -37,14 +37,14 @@
       - status
     - list "Your results":
       - listitem:
-        - 'link "Your outage: 2:44 of downtime"':
-          - /url: /report/20270109-023804-demo-clustera
+        - 'link "Your outage: 0:25 of downtime"':
+          - /url: /report/20270109-060822-demo-clustera
       - listitem:
         - link "Takeaways to keep":
           - /url: /takeaways
       - listitem:
-        - 'link "A busy day: given up after 0:01"':
-          - /url: /drill?debrief=c80e6375a576
+        - 'link "A busy day: given up after 0:00"':
+          - /url: /drill?debrief=9def9af1cd78
     - button "Connect kubectl"
     - group:
       - button "Start over"
@@ -66,8 +66,8 @@
           - text: Shop
         - group
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 3 s, then 200 for 2 s."
-        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 3 s, then serving for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 16 s, then 500 for 6 s, then 504 for 19 s, then 200 for 21 s."
+        - listitem: "Database in demo-clustera: serving for at least 16 s, then down for 6 s, then silent for 28 s, then down for 0.1 s, then serving for 12 s."
 # drawn:
 #   A
 #   demo-clustera
@@ -103,12 +103,18 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 3 s
+#   500
+#   504 · 19 s
 #   200
 #   Database
 #   serving
-#   down · 3 s
+#   silent · 28 s
 #   serving
-#   −0:05
-#   0:00
-#   0:05
+#   −2:00
+#   −1:30
+#   −1:00
+#   −0:30
+#   now
+#   Break
+#   Fail over
+#   Reset

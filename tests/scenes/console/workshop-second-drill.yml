@@ -36,14 +36,14 @@
           - status
     - list "Your results":
       - listitem:
-        - 'link "Your outage: 2:44 of downtime"':
-          - /url: /report/20270109-023804-demo-clustera
+        - 'link "Your outage: 0:25 of downtime"':
+          - /url: /report/20270109-060822-demo-clustera
       - listitem:
         - link "Takeaways to keep":
           - /url: /takeaways
       - listitem:
-        - 'link "A busy day: given up after 0:01"':
-          - /url: /drill?debrief=c80e6375a576
+        - 'link "A busy day: given up after 0:00"':
+          - /url: /drill?debrief=9def9af1cd78
     - button "Connect kubectl"
     - group:
       - button "Start over"
@@ -70,19 +70,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 7m34s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 63s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 3m42s":
-            - row "demo-clustera-1 2/2 Running 0 3m29s":
-            - row "demo-clustera-2 2/2 Running 0 3m23s":
+            - row "demo-clustera-0 2/2 Running 0 46s":
+            - row "demo-clustera-1 2/2 Running 0 45s":
+            - row "demo-clustera-2 2/2 Running 0 44s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 3 s, then 200 for 2 s."
-        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 3 s, then serving for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 16 s, then 500 for 6 s, then 504 for 19 s, then 200 for 21 s."
+        - listitem: "Database in demo-clustera: serving for at least 16 s, then down for 6 s, then silent for 28 s, then down for 0.1 s, then serving for 12 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -124,12 +124,17 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 3 s
+#   504 · 19 s
 #   200
 #   Database
 #   serving
-#   down · 3 s
+#   silent · 28 s
 #   serving
-#   −0:05
-#   0:00
-#   0:05
+#   −2:00
+#   −1:30
+#   −1:00
+#   −0:30
+#   now
+#   Break
+#   Fail over
+#   Reset

@@ -9,11 +9,11 @@
       - /url: /admin
   - timer "Time"
 - main:
-  - heading "Repaired in 8 s, with 3 hints" [level=2]
+  - heading "Repaired in 6 s, with 3 hints" [level=2]
   - paragraph: "Drill 1: The morning after."
   - heading "Outcome" [level=3]
   - paragraph: No damage was seen.
-  - paragraph: All 49 acknowledged test writes were kept.
+  - paragraph: All 45 acknowledged test writes were kept.
   - heading "Cause" [level=3]
   - paragraph: Someone ran a cluster recovery in demo-clustera, which rebuilds the nodes but not the databases. testdb accepted connections and waited for rladmin.
   - heading "In production" [level=3]
@@ -29,9 +29,9 @@
     - listitem: 0:00 took hint 1
     - listitem: 0:00 took hint 2
     - listitem: 0:00 took hint 3
-    - listitem: "0:07 demo-clustera: ran rladmin recover all in pod/demo-clustera-0"
-    - listitem: "0:08 demo-clustera: the database answers"
-    - listitem: "0:08 demo-clustera: the shop works"
+    - listitem: "0:06 demo-clustera: ran rladmin recover all in pod/demo-clustera-0"
+    - listitem: "0:06 demo-clustera: the database answers"
+    - listitem: "0:06 demo-clustera: the shop works"
   - heading "Findings" [level=3]
   - list:
     - listitem: "Owls: right. demo-clustera, Nobody ran rladmin."
@@ -52,5 +52,5 @@
   - heading "Debriefs" [level=2]
   - list:
     - listitem:
-      - 'link "The morning after: repaired in 0:08"':
-        - /url: /drill?debrief=6780c909ce0c
+      - 'link "The morning after: repaired in 0:06"':
+        - /url: /drill?debrief=ee858fe2a6d9

@@ -7,7 +7,7 @@
       - /url: /sites/demo-clusterb
     - link "Console":
       - /url: /admin
-  - timer "Time": 0:01
+  - timer "Time": 0:00
 - main:
   - heading "The shop in demo-clustera times out with 504." [level=2]
   - paragraph: Find the fault with kubectl, and fix it.

@@ -4,20 +4,20 @@
   - heading "Three things to take home" [level=1]
   - paragraph
   - paragraph: REPLAY Takeaways
-  - status: 7:34 of 7:34
+  - status: 1:04 of 1:04
 - main:
   - list:
     - listitem: Ready pods are not a working database.
     - listitem: Every call needs a timeout.
     - listitem: The replica has to exist before the outage.
   - list:
-    - listitem: 4 min 16 s shop downtime in demo-clustera
-    - listitem: 100 of 165 requests failed
+    - listitem: 39 s shop downtime in demo-clustera
+    - listitem: 21 of 34 requests failed
     - listitem: 0 writes lost
 - region "Playback":
   - button "Play again"
   - text: Seconds from the break
-  - slider "Seconds from the break": "454.286"
+  - slider "Seconds from the break": "65.116"
   - text: Speed
   - combobox "Speed":
     - option "1×"
@@ -30,7 +30,7 @@
   - paragraph: LAB · … UTC · break in demo-clustera, by presenter
   - navigation "Pages":
     - link "Report":
-      - /url: /report/20270109-033220-demo-clustera
+      - /url: /report/20270109-060948-demo-clustera
   - region "Charts for demo-clustera":
     - heading "demo-clustera" [level=3]:
       - code: demo-clustera
@@ -41,206 +41,210 @@
   - heading "What has happened so far" [level=3]
   - list "What has happened so far":
     - listitem:
-      - time: 03:39:51
+      - time: 06:10:53
+      - code: demo-clustera
+      - text: Repaired demo-clustera, by presenter
+    - listitem:
+      - time: 06:10:52
       - code: demo-clusterb
       - text: "testdb-federated: demo-clustera/demo-clustera-0 Serving, demo-clusterb-0 Serving"
     - listitem:
-      - time: 03:39:51
+      - time: 06:10:52
       - code: demo-clustera
       - text: "testdb-federated: demo-clustera-0 Serving, demo-clusterb/demo-clusterb-0 Serving"
     - listitem:
-      - time: 03:39:51
+      - time: 06:10:52
       - code: demo-clustera
       - text: testdb Serving
     - listitem:
-      - time: 03:39:50
+      - time: 06:10:52
       - code: demo-clusterb
       - text: "testdb-federated: demo-clustera/demo-clustera-0 Down, demo-clusterb-0 Serving"
     - listitem:
-      - time: 03:39:50
+      - time: 06:10:52
       - code: demo-clustera
       - text: "testdb-federated: demo-clustera-0 Down, demo-clusterb/demo-clusterb-0 Serving"
     - listitem:
-      - time: 03:39:50
+      - time: 06:10:52
       - code: demo-clustera
       - text: testdb Down
     - listitem:
-      - time: 03:39:38
+      - time: 06:10:52
       - code: demo-clustera
       - text: Repairing demo-clustera, by presenter
     - listitem:
-      - time: 03:37:24
+      - time: 06:10:29
       - code: demo-clustera
       - text: attendees see the shop again, via testdb-federated
     - listitem:
-      - time: 03:37:23
+      - time: 06:10:28
       - code
       - text: Set up the failover between demo-clustera and demo-clusterb, by presenter
     - listitem:
-      - time: 03:37:22
+      - time: 06:10:28
       - code: demo-clustera
       - text: shop routed via testdb-federated
     - listitem:
-      - time: 03:37:13
+      - time: 06:10:28
       - code: demo-clustera
       - text: "testdb-federated: demo-clustera-0 Silent, demo-clusterb/demo-clusterb-0 Serving"
     - listitem:
-      - time: 03:37:13
+      - time: 06:10:28
       - code: demo-clusterb
       - text: "testdb-federated: demo-clustera/demo-clustera-0 Silent, demo-clusterb-0 Serving"
     - listitem:
-      - time: 03:37:02
+      - time: 06:10:28
       - code
       - text: Setting up the failover between demo-clustera and demo-clusterb, by presenter
     - listitem:
-      - time: 03:34:52
-      - code: demo-clustera
-      - text: Finished breaking demo-clustera, by presenter
-    - listitem:
-      - time: 03:34:50
-      - code: demo-clustera
-      - text: Redis cluster Running
-    - listitem:
-      - time: 03:34:49
-      - code: demo-clustera
-      - text: spec.clusterRecovery cleared
-    - listitem:
-      - time: 03:34:47
-      - code: demo-clustera
-      - text: demo-clustera-2 2/2 Running
-    - listitem:
-      - time: 03:34:45
-      - code: demo-clustera
-      - text: testdb Silent
-    - listitem:
-      - time: 03:34:45
-      - code: demo-clustera
-      - text: demo-clustera-2 1/2 Running
-    - listitem:
-      - time: 03:34:44
+      - time: 06:09:59
       - code: demo-clustera
       - text: attendees get 504 via testdb
     - listitem:
-      - time: 03:34:44
+      - time: 06:09:58
+      - code: demo-clustera
+      - text: testdb Silent
+    - listitem:
+      - time: 06:09:56
+      - code: demo-clustera
+      - text: Finished breaking demo-clustera, by presenter
+    - listitem:
+      - time: 06:09:56
+      - code: demo-clustera
+      - text: Redis cluster Running
+    - listitem:
+      - time: 06:09:56
+      - code: demo-clustera
+      - text: spec.clusterRecovery cleared
+    - listitem:
+      - time: 06:09:56
+      - code: demo-clustera
+      - text: demo-clustera-2 2/2 Running
+    - listitem:
+      - time: 06:09:55
+      - code: demo-clustera
+      - text: demo-clustera-2 1/2 Running
+    - listitem:
+      - time: 06:09:55
       - code: demo-clustera
       - text: demo-clustera-2 0/2 Running
     - listitem:
-      - time: 03:34:43
+      - time: 06:09:55
       - code: demo-clustera
       - text: demo-clustera-2 0/2 ContainerCreating
     - listitem:
-      - time: 03:34:41
+      - time: 06:09:55
       - code: demo-clustera
       - text: demo-clustera-2 0/2 Pending
     - listitem:
-      - time: 03:34:39
+      - time: 06:09:55
       - code: demo-clustera
       - text: demo-clustera-1 2/2 Running
     - listitem:
-      - time: 03:34:38
+      - time: 06:09:55
       - code: demo-clustera
       - text: demo-clustera-1 1/2 Running
     - listitem:
-      - time: 03:34:36
+      - time: 06:09:55
       - code: demo-clustera
       - text: demo-clustera-1 0/2 Running
     - listitem:
-      - time: 03:34:35
+      - time: 06:09:55
       - code: demo-clustera
       - text: endpoints 10.244.0.8:11069
     - listitem:
-      - time: 03:34:32
+      - time: 06:09:55
       - code: demo-clustera
       - text: demo-clustera-1 0/2 ContainerCreating
     - listitem:
-      - time: 03:34:31
+      - time: 06:09:54
       - code: demo-clustera
       - text: demo-clustera-1 0/2 Pending
     - listitem:
-      - time: 03:34:29
+      - time: 06:09:54
       - code: demo-clustera
       - text: Redis cluster Initializing
     - listitem:
-      - time: 03:34:28
+      - time: 06:09:54
       - code: demo-clustera
       - text: demo-clustera-0 2/2 Running
     - listitem:
-      - time: 03:34:27
+      - time: 06:09:54
       - code: demo-clustera
       - text: demo-clustera-0 1/2 Running
     - listitem:
-      - time: 03:34:25
+      - time: 06:09:54
       - code: demo-clustera
       - text: demo-clustera-0 0/2 Running
     - listitem:
-      - time: 03:34:23
+      - time: 06:09:54
       - code: demo-clustera
       - text: demo-clustera-0 0/2 ContainerCreating
     - listitem:
-      - time: 03:33:53
-      - code: demo-clustera
-      - text: demo-clustera-0 0/2 Pending
-    - listitem:
-      - time: 03:33:47
-      - code: demo-clustera
-      - text: demo-clustera-0 deleted
-    - listitem:
-      - time: 03:33:45
-      - code: demo-clustera
-      - text: Redis cluster RecoveringFirstPod
-    - listitem:
-      - time: 03:33:42
-      - code: demo-clustera
-      - text: demo-clustera-1 deleted
-    - listitem:
-      - time: 03:33:41
-      - code: demo-clustera
-      - text: demo-clustera-2 deleted
-    - listitem:
-      - time: 03:33:36
-      - code: demo-clustera
-      - text: demo-clustera-0 0/2 Terminating
-    - listitem:
-      - time: 03:33:29
-      - code: demo-clustera
-      - text: demo-clustera-1 0/2 Terminating
-    - listitem:
-      - time: 03:33:26
-      - code: demo-clustera
-      - text: demo-clustera-2 0/2 Terminating
-    - listitem:
-      - time: 03:33:13
+      - time: 06:09:49
       - code: demo-clustera
       - text: attendees get 500 via testdb
     - listitem:
-      - time: 03:33:08
+      - time: 06:09:49
+      - code: demo-clustera
+      - text: demo-clustera-0 0/2 Pending
+    - listitem:
+      - time: 06:09:49
+      - code: demo-clustera
+      - text: Redis cluster RecoveringFirstPod
+    - listitem:
+      - time: 06:09:49
+      - code: demo-clustera
+      - text: demo-clustera-1 deleted
+    - listitem:
+      - time: 06:09:49
+      - code: demo-clustera
+      - text: demo-clustera-0 deleted
+    - listitem:
+      - time: 06:09:49
+      - code: demo-clustera
+      - text: demo-clustera-1 0/2 Terminating
+    - listitem:
+      - time: 06:09:49
+      - code: demo-clustera
+      - text: demo-clustera-2 deleted
+    - listitem:
+      - time: 06:09:49
+      - code: demo-clustera
+      - text: demo-clustera-2 0/2 Terminating
+    - listitem:
+      - time: 06:09:49
+      - code: demo-clustera
+      - text: demo-clustera-0 0/2 Terminating
+    - listitem:
+      - time: 06:09:49
       - code: demo-clustera
       - text: endpoints <none>
     - listitem:
-      - time: 03:33:05
-      - code: demo-clustera
-      - text: testdb Down
-    - listitem:
-      - time: 03:33:01
+      - time: 06:09:48
       - code: demo-clustera
       - text: demo-clustera-1 2/2 Terminating
     - listitem:
-      - time: 03:33:00
+      - time: 06:09:48
       - code: demo-clustera
       - text: demo-clustera-2 2/2 Terminating
     - listitem:
-      - time: 03:32:58
+      - time: 06:09:48
+      - code: demo-clustera
+      - text: testdb Down
+    - listitem:
+      - time: 06:09:48
       - code: demo-clustera
       - text: demo-clustera-0 2/2 Terminating
     - listitem:
-      - time: 03:32:52
+      - time: 06:09:48
       - code: demo-clustera
       - text: Redis cluster RecoveryReset
     - listitem:
-      - time: 03:32:50
+      - time: 06:09:48
       - code: demo-clustera
       - text: spec.clusterRecovery set to true
     - listitem:
-      - time: 03:32:20
+      - time: 06:09:48
       - code: demo-clustera
       - text: Breaking demo-clustera, by presenter

@@ -16,8 +16,8 @@
     - listitem: this shop no database
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for at least 28 s, then 200 for at least 36 s, then 500 for at least 7 s, then 500 for at least 6 s, then 500 for at least 9 s, then 500 for at least 1 min 10 s, then 504 for 14 s."
-    - listitem: "Database in demo-clustera: serving for at least 28 s, then serving for at least 35 s, then down for at least 7 s, then down for at least 6 s, then down for at least 9 s, then down for at least 1 min 10 s, then silent for 13 s."
+    - listitem: "Shop in demo-clustera: 200 for at least 7 s, then 500 for 9 s, then 504 for 4 s."
+    - listitem: "Database in demo-clustera: serving for at least 7 s, then down for 10 s, then silent for 3 s."
   - paragraph: 1 attendee sees 504
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
@@ -29,7 +29,7 @@
 #   demo-clustera
 #   Shop
 #   504 Timeout
-#   for 15 s
+#   for 3 s
 #   Service
 #   testdb
 #   1 endpoint
@@ -61,12 +61,9 @@
 #   demo-clustera
 #   Shop
 #   200
-#   200
 #   500
 #   Database
-#   serving
 #   down
-#   −3:00
-#   −2:00
 #   −1:00
+#   −0:30
 #   now

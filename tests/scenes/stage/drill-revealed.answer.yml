@@ -1,5 +1,5 @@
 - banner:
-  - heading "Drill 0:00" [level=1]
+  - heading "Drill 0:03" [level=1]
   - paragraph: "First alert: The shop in demo-clustera times out with 504. 2 teams have answered."
   - paragraph: LAB
   - status
@@ -16,13 +16,13 @@
     - listitem: wrong Foxes The link is down.
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for at least 4 s, then 500 for 5 s, then 504 for 1 s."
-    - listitem: "Database in demo-clustera: serving for at least 3 s, then down for 5 s, then silent for 2 s."
+    - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 5 s, then 504 for 5 s."
+    - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 5 s, then silent for 4 s."
   - paragraph: No attendees yet
-  - 'figure "Phones cannot reach this address: 127.0.0.1 :34935 /drill Restart with --room"':
+  - 'figure "Phones cannot reach this address: 127.0.0.1 :41839 /drill Restart with --room"':
     - strong:
       - text: "Phones cannot reach this address:"
-      - code: 127.0.0.1 :34935 /drill
+      - code: 127.0.0.1 :41839 /drill
     - paragraph: Restart with
     - list:
       - listitem:
@@ -32,7 +32,7 @@
 #   demo-clustera
 #   Shop
 #   504 Timeout
-#   for 2 s
+#   for 4 s
 #   Service
 #   testdb
 #   Database

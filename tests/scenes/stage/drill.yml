@@ -1,17 +1,17 @@
 - banner:
-  - heading "Drill 0:16" [level=1]
-  - paragraph: "First alert: The shop in demo-clustera times out with 504. No team has answered yet. Key A reveals the answer."
+  - heading "Drill 0:03" [level=1]
+  - paragraph: "First alert: The shop in demo-clusterb times out with 504. No team has answered yet. Key A reveals the answer."
   - paragraph: LAB
   - status
 - main:
   - list:
-    - listitem: "demo-clustera: the shop returns 504 Timeout via testdb. Database: silent. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-    - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "demo-clusterb: the shop returns 504 Timeout via testdb. Database: silent. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "Replication between demo-clustera and demo-clusterb: unknown."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for at least 39 s, then 200 for at least 46 s, then 500 for 26 s, then 504 for 6 s."
-    - listitem: "Database in demo-clustera: serving for at least 39 s, then serving for at least 44 s, then down for 27 s, then silent for 6 s."
+    - listitem: "Shop in demo-clusterb: 200 for at least 13 s, then 500 for 5 s, then 504 for 3 s."
+    - listitem: "Database in demo-clusterb: serving for at least 13 s, then down for 5 s, then silent for 3 s."
   - paragraph: No attendees yet
   - figure "Your finding shop.example.com /drill":
     - button "QR code of the form's address":
@@ -22,12 +22,11 @@
 #   A
 #   demo-clustera
 #   Shop
-#   504 Timeout
-#   for 6 s
+#   200 OK
 #   Service
 #   testdb
 #   Database
-#   silent
+#   serving
 #   3 of 3 Redis pods ready
 #   quorum
 #   Redis Enterprise cluster (rec)
@@ -35,11 +34,12 @@
 #   B
 #   demo-clusterb
 #   Shop
-#   200 OK
+#   504 Timeout
+#   for 3 s
 #   Service
 #   testdb
 #   Database
-#   serving
+#   silent
 #   3 of 3 Redis pods ready
 #   quorum
 #   Redis Enterprise cluster (rec)
@@ -50,15 +50,11 @@
 #   unknown
 #   no response
 # drawn:
-#   demo-clustera
+#   demo-clusterb
 #   Shop
 #   200
-#   200
-#   500
 #   Database
 #   serving
-#   serving
-#   down
-#   −2:00
 #   −1:00
+#   −0:30
 #   now

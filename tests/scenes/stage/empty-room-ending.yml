@@ -15,7 +15,7 @@
     - mark: rladmin recover db testdb only_configuration
     - text: "# The data comes from demo-clusterb."
   - paragraph: No attendees yet
-  - 'figure "Phones cannot reach this address: 127.0.0.1 :39537 Restart with --room"'
+  - 'figure "Phones cannot reach this address: 127.0.0.1 :39507 Restart with --room"'
 # drawn:
 #   A
 #   demo-clustera

@@ -5,18 +5,18 @@
   - status
 - main:
   - list:
-    - listitem: "demo-clustera: the shop returns 504 Timeout via testdb. The Service has 1 endpoint. Database: silent for 5 s. Network fault: partition. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "demo-clustera: the shop returns 504 Timeout via testdb. The Service has 1 endpoint. Database: silent for 4 s. Network fault: partition. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "Replication between demo-clustera and demo-clusterb: active."
 - region "Apps connected to the database":
   - paragraph: Applications demo-clustera
   - list:
-    - listitem: orders-service not connected
-    - listitem: this shop recovered in 0.0 s
+    - listitem: orders-service recovered in 2.5 s
+    - listitem: this shop recovered in 0.3 s
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for at least 1 min 18 s, then 500 for 5 s, then 200 for 31 s, then 504 for 5 s."
-    - listitem: "Database in demo-clustera: serving for 1 min 30 s, then down for 5 s, then serving for 31 s, then silent for 5 s."
+    - listitem: "Shop in demo-clustera: 200 for at least 7 s, then 500 for 9 s, then 504 for 30 s, then 200 for 42 s, then 500 for 0.0 s, then 200 for 14 s, then 504 for 6 s."
+    - listitem: "Database in demo-clustera: serving for at least 7 s, then down for 10 s, then silent for 54 s, then down for 0.1 s, then serving for 17 s, then down for 0.4 s, then serving for 16 s, then silent for 4 s."
   - paragraph: 1 attendee sees 504
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
@@ -28,12 +28,12 @@
 #   demo-clustera
 #   Shop
 #   504 Timeout
-#   for 5 s
+#   for 4 s
 #   Service
 #   testdb
 #   1 endpoint
 #   Database
-#   silent for 5 s
+#   silent for 4 s
 #   3 of 3 Redis pods ready
 #   quorum
 #   Redis Enterprise cluster (rec)
@@ -59,11 +59,11 @@
 # drawn:
 #   demo-clustera
 #   Shop
+#   504 · 30 s
 #   200
 #   200
 #   Database
-#   serving
-#   serving
+#   silent · 54 s
 #   −2:00
 #   −1:00
 #   now

@@ -9,13 +9,13 @@
     - listitem: "my-redis: the shop returns 500 Error via Redis client. Database: down for 2 s."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in my-redis: 200 for at least 53 s, then 504 for 36 s, then 500 for 2 s."
-    - listitem: "Database in my-redis: serving for at least 53 s, then silent for 36 s, then down for 0.1 s, then silent for 0.0 s, then down for 2 s."
+    - listitem: "Shop in my-redis: 200 for at least 6 s, then 504 for 6 s, then 500 for 2 s."
+    - listitem: "Database in my-redis: serving for at least 6 s, then silent for 6 s, then down for 2 s."
   - paragraph: 1 has not refreshed
-  - 'figure "Phones cannot reach this address: 127.0.0.1 :45393 Restart with --room"':
+  - 'figure "Phones cannot reach this address: 127.0.0.1 :37107 Restart with --room"':
     - strong:
       - text: "Phones cannot reach this address:"
-      - code: 127.0.0.1 :45393
+      - code: 127.0.0.1 :37107
     - paragraph: Restart with
     - list:
       - listitem:
@@ -33,11 +33,7 @@
 # drawn:
 #   my-redis
 #   Shop
-#   200
-#   504 · 36 s
 #   Database
-#   serving
-#   silent · 36 s
-#   −2:00
 #   −1:00
+#   −0:30
 #   now

@@ -5,16 +5,16 @@
   - status
 - main:
   - list:
-    - listitem: "my-redis: the shop returns 504 Timeout via Redis client. Database: silent for 10 s."
+    - listitem: "my-redis: the shop returns 504 Timeout via Redis client. Database: silent for 4 s."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in my-redis: 200 for at least 53 s, then 504 for 10 s."
-    - listitem: "Database in my-redis: serving for at least 53 s, then silent for 10 s."
+    - listitem: "Shop in my-redis: 200 for at least 6 s, then 504 for 4 s."
+    - listitem: "Database in my-redis: serving for at least 6 s, then silent for 4 s."
   - paragraph: No attendees yet
-  - 'figure "Phones cannot reach this address: 127.0.0.1 :45393 Restart with --room"':
+  - 'figure "Phones cannot reach this address: 127.0.0.1 :37107 Restart with --room"':
     - strong:
       - text: "Phones cannot reach this address:"
-      - code: 127.0.0.1 :45393
+      - code: 127.0.0.1 :37107
     - paragraph: Restart with
     - list:
       - listitem:
@@ -23,18 +23,16 @@
 #   my-redis
 #   Shop
 #   504 Timeout
-#   for 10 s
+#   for 4 s
 #   Redis client
 #   Database
-#   silent for 10 s
+#   silent for 4 s
 #   Your Redis server
 #   no response
 # drawn:
 #   my-redis
 #   Shop
-#   200
 #   Database
-#   serving
-#   −2:00
 #   −1:00
+#   −0:30
 #   now

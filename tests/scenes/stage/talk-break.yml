@@ -6,7 +6,7 @@
   - status
 - main:
   - list:
-    - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 7 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveringFirstPod."
+    - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 2 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveringFirstPod."
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "Replication between demo-clustera and demo-clusterb: paused."
 - region "History and attendees":
@@ -24,12 +24,12 @@
 #   demo-clustera
 #   Shop
 #   500 Error
-#   for 7 s
+#   for 2 s
 #   Service
 #   testdb
 #   no endpoint
 #   Database
-#   down for 7 s
+#   down for 2 s
 #   0 of 3 Redis pods ready
 #   no quorum (needs 2)
 #   Cluster starts one pod

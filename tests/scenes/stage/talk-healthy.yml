@@ -8,11 +8,11 @@
   - list:
     - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-    - listitem: "Replication between demo-clustera and demo-clusterb: lag 1 ms."
+    - listitem: "Replication between demo-clustera and demo-clusterb: lag 0 ms."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for 26 s."
-    - listitem: "Database in demo-clustera: serving for 24 s."
+    - listitem: "Shop in demo-clustera: 200 for 10 s."
+    - listitem: "Database in demo-clustera: serving for 10 s."
   - paragraph: 1 attendee sees the shop
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
@@ -49,7 +49,7 @@
 #   Active-
 #   Active
 #   replication
-#   lag 1 ms
+#   lag 0 ms
 # drawn:
 #   demo-clustera
 #   Shop

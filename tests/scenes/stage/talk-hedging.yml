@@ -5,7 +5,7 @@
   - text: ".Build(); var next = 0; await pipeline.ExecuteAsync(async token => {"
   - mark: var db = await connections[next++].WaitAsync(token);
   - text: "return await db.Strings.GetAsync(Key, cancellationToken: token); });"
-  - paragraph: 1 reply within 7.6 ms
+  - paragraph: 1 reply within 4.4 ms
   - paragraph:
     - text: Service
     - code: testdb-federated

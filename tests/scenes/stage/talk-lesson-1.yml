@@ -5,14 +5,14 @@
   - status
 - main:
   - list:
-    - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 2 s. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. Database: serving. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-    - listitem: "Replication between demo-clustera and demo-clusterb: paused."
+    - listitem: "Replication between demo-clustera and demo-clusterb: active."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 500 for 13 s, then 504 for 53 s, then 200 for 1 min 1 s, then 500 for 0.4 s, then 200 for 1 s."
-    - listitem: "Database in demo-clustera: down for 13 s, then silent for 1 min 25 s, then down for 0.1 s, then serving for 28 s, then down for 0.4 s, then serving for 1 s."
-  - paragraph: 1 attendee sees the shop
+    - listitem: "Shop in demo-clustera: 200 for 14 s, then 500 for 8 s, then 504 for 26 s, then 200 for 31 s, then 500 for 0.2 s, then 200 for 2 s."
+    - listitem: "Database in demo-clustera: serving for 13 s, then down for 8 s, then silent for 43 s, then serving for 14 s, then down for 0.2 s, then serving for 2 s."
+  - paragraph: 1 has not refreshed
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
       - img "QR code of the shop's address"
@@ -22,13 +22,11 @@
 #   A
 #   demo-clustera
 #   Shop
-#   500 Error
-#   for 2 s
+#   200 OK
 #   Service
 #   testdb
-#   no endpoint
 #   Database
-#   down for 2 s
+#   serving
 #   2 of 3 Redis pods ready
 #   quorum
 #   Redis Enterprise cluster (rec)
@@ -49,16 +47,15 @@
 #   Active-
 #   Active
 #   replication
-#   paused
-#   refused
+#   active
 # drawn:
 #   demo-clustera
 #   Shop
-#   504 · 53 s
+#   200
+#   504
 #   200
 #   Database
-#   silent · 1 min 25 s
-#   serving
+#   silent · 43 s
 #   −2:00
 #   −1:00
 #   now

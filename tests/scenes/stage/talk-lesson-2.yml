@@ -5,13 +5,13 @@
   - status
 - main:
   - list:
-    - listitem: "demo-clustera: the shop returns 200 OK via testdb-federated, served by the database in demo-clusterb. The Service has 1 endpoint. Database: down for 3 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveringFirstPod."
+    - listitem: "demo-clustera: the shop returns 200 OK via testdb-federated, served by the database in demo-clusterb. The Service has 1 endpoint. Database: down for 2 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveryReset."
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "Replication between demo-clustera and demo-clusterb: paused."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 504 for 53 s, then 200 for 1 min 1 s, then 500 for 0.4 s, then 200 for 24 s."
-    - listitem: "Database in demo-clustera: silent for 1 min 25 s, then down for 0.1 s, then serving for 28 s, then down for 0.4 s, then serving for 21 s, then down for 3 s."
+    - listitem: "Shop in demo-clustera: 200 for 14 s, then 500 for 8 s, then 504 for 26 s, then 200 for 31 s, then 500 for 0.2 s, then 200 for 13 s."
+    - listitem: "Database in demo-clustera: serving for 13 s, then down for 8 s, then silent for 43 s, then serving for 14 s, then down for 0.2 s, then serving for 11 s, then down for 2 s."
   - paragraph: 1 attendee sees the shop
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
@@ -28,11 +28,11 @@
 #   testdb-federated
 #   1 endpoint
 #   Database
-#   down for 3 s
+#   down for 2 s
 #   0 of 3 Redis pods ready
 #   no quorum (needs 2)
-#   Cluster starts one pod
-#   RecoveringFirstPod
+#   The cluster deletes its pods
+#   RecoveryReset
 #   B
 #   demo-clusterb
 #   Shop
@@ -54,12 +54,12 @@
 # drawn:
 #   demo-clustera
 #   Shop
-#   504 · 53 s
+#   200
+#   504
 #   200
 #   200
 #   Database
-#   silent · 1 min 25 s
-#   serving
+#   silent · 43 s
 #   −2:00
 #   −1:00
 #   now

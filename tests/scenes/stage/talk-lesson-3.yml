@@ -1,17 +1,17 @@
 - banner:
-  - heading "Every database has the same count." [level=1]
-  - paragraph: Each visit is a write, and replication carries it to the others.
+  - heading "Now each database counts alone." [level=1]
+  - paragraph: The link is cut, and Active-Active takes writes on both sides.
   - paragraph: LAB Lesson
   - status
 - main:
   - list:
-    - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: 107 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-    - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: 107 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: 75 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: 71 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "Replication between demo-clustera and demo-clusterb: link cut."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 504 for 53 s, then 200 for 1 min 1 s, then 500 for 0.4 s, then 200 for 50 s."
-    - listitem: "Database in demo-clustera: silent for 1 min 25 s, then down for 0.1 s, then serving for 28 s, then down for 0.4 s, then serving for 21 s, then down for 13 s, then serving for 16 s."
+    - listitem: "Shop in demo-clustera: 200 for 14 s, then 500 for 8 s, then 504 for 26 s, then 200 for 31 s, then 500 for 0.2 s, then 200 for 30 s."
+    - listitem: "Database in demo-clustera: serving for 13 s, then down for 8 s, then silent for 43 s, then serving for 14 s, then down for 0.2 s, then serving for 11 s, then down for 8 s, then serving for 11 s."
   - paragraph: 1 attendee sees the shop
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
@@ -27,7 +27,7 @@
 #   testdb
 #   1 endpoint
 #   Database
-#   107 visits
+#   75 visits
 #   3 of 3 Redis pods ready
 #   quorum
 #   Redis Enterprise cluster (rec)
@@ -40,7 +40,7 @@
 #   testdb
 #   1 endpoint
 #   Database
-#   107 visits
+#   71 visits
 #   3 of 3 Redis pods ready
 #   quorum
 #   Redis Enterprise cluster (rec)
@@ -53,10 +53,11 @@
 #   demo-clustera
 #   Shop
 #   200
+#   504
+#   200
 #   200
 #   Database
-#   silent
-#   serving
+#   silent · 43 s
 #   −2:00
 #   −1:00
 #   now

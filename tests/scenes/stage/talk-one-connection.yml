@@ -1,7 +1,7 @@
 - main:
   - heading "The only phone gets a reply." [level=1]
-  - paragraph: The Service chooses a database once for each connection. Each phone keeps its connection.
-  - paragraph: 1 reply within 16 ms
+  - paragraph: The Service chooses a database once for each connection. Unlike the shop, each phone keeps its one connection.
+  - paragraph: 1 reply within 4.8 ms
   - paragraph:
     - text: Service
     - code: testdb-federated

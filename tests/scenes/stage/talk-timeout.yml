@@ -1,10 +1,10 @@
 - main:
-  - heading "With a timeout, your phone waits 1 s for an error." [level=1]
+  - heading "With a timeout, your phone waits 999 ms for an error." [level=1]
   - text: var pipeline = new ResiliencePipelineBuilder()
   - mark: .AddTimeout(TimeSpan.FromSeconds(1))
   - text: ".Build(); await pipeline.ExecuteAsync(token => db.Strings.GetAsync(Key, cancellationToken: token));"
   - list:
-    - listitem: library's defaults 5.9 s
-    - listitem: with a timeout 1 s
+    - listitem: library's defaults 5.7 s
+    - listitem: with a timeout 999 ms
     - listitem: the shop's breaker 0.2 ms
   - paragraph: The database is silent, so the request fails. It only fails sooner. The shop's circuit breaker knows of the failure, and does not even try.

@@ -7,7 +7,7 @@
       - /url: /sites/demo-clusterb
     - link "Console":
       - /url: /admin
-  - timer "Time": 0:03
+  - timer "Time": 0:02
 - main:
   - heading "The shop in demo-clustera times out with 504." [level=2]
   - paragraph: The presenter types the kubectl commands. Say what your team wants to see.

@@ -7,7 +7,7 @@
       - /url: /sites/demo-clusterb
     - link "Console":
       - /url: /admin
-  - timer "Time": 0:00
+  - timer "Time": 0:03
 - main:
   - status:
     - heading "Owls right" [level=2]
@@ -70,7 +70,7 @@
 #   demo-clustera
 #   Shop
 #   504 Timeout
-#   for 2 s
+#   for 4 s
 #   Service
 #   testdb
 #   Database

@@ -9,14 +9,14 @@
       - paragraph:
         - text: The outage
         - link "Replay":
-          - /url: /replay/20270109-033220-demo-clustera
+          - /url: /replay/20270109-060948-demo-clustera
         - link "Report":
-          - /url: /report/20270109-033220-demo-clustera
+          - /url: /report/20270109-060948-demo-clustera
       - list "Outline":
         - listitem:
           - button "✓ The ending" [expanded]
           - heading "The outage is over." [level=2]
-          - paragraph: A short timeout and a circuit breaker gave an error in 0.2 ms. The library's defaults gave no reply for 209.5 s.
+          - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5.4 s."
       - heading "Sign in as the presenter" [level=2]
       - text: Passcode
       - textbox "Passcode" [required]
@@ -33,18 +33,18 @@
           - listitem:
             - group:
               - text: ▸
-              - time: 03:39:38
-              - text: Repair demo-clustera Repaired in 15 s. by presenter
+              - time: 06:10:52
+              - text: Repair demo-clustera Repaired in 0.6 s. by presenter
           - listitem:
             - group:
               - text: ▸
-              - time: 03:37:02
-              - text: Fail over Failover set up in 19 s. by presenter
+              - time: 06:10:28
+              - text: Fail over Failover set up in 0.9 s. by presenter
           - listitem:
             - group:
               - text: ▸
-              - time: 03:32:20
-              - text: Break demo-clustera The cluster is back after 2 min 9 s. Repair its database if that has not returned with it. by presenter
+              - time: 06:09:48
+              - text: Break demo-clustera The cluster is back after 8.2 s. Repair its database if that has not returned with it. by presenter
     - paragraph: The outage is over.
   - region "Live state":
     - tabpanel "Overview":
@@ -68,12 +68,12 @@
           - listitem: Every call needs a timeout.
           - listitem: The replica has to exist before the outage.
         - list:
-          - listitem: 4 min 16 s shop downtime
-          - listitem: 100 of 165 requests failed
+          - listitem: 39 s shop downtime
+          - listitem: 21 of 34 requests failed
           - listitem: 0 writes lost
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 12 s, then 200 for at least 36 s, then 500 for at least 7 s, then 500 for at least 6 s, then 500 for at least 9 s, then 500 for at least 1 min 10 s, then 504 for at least 2 min 35 s, then 504 for at least 0.3 s, then 200 for at least 50 s, then 200 for at least 1 min 41 s."
-        - listitem: "Database in demo-clustera: serving for at least 12 s, then serving for at least 35 s, then down for at least 7 s, then down for at least 6 s, then down for at least 9 s, then down for at least 1 min 10 s, then silent for at least 2 min 34 s, then silent for at least 51 s, then silent for at least 1 min 35 s, then down for 0.3 s, then serving for 4 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 9 s, then 504 for 30 s, then 200 for 27 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 10 s, then silent for 54 s, then down for 0.1 s, then serving for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -115,19 +115,17 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500
-#   504
-#   200
+#   500 · 9 s
+#   504 · 30 s
 #   200
 #   Database
-#   down
-#   silent
-#   silent
-#   silent
+#   down · 10 s
+#   silent · 54 s
 #   0:00
-#   2:00
-#   4:00
-#   6:00
+#   0:15
+#   0:30
+#   0:45
+#   1:00
 #   Break
 #   Fail over
 #   Repair

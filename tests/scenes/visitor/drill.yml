@@ -7,7 +7,7 @@
   - region "Guide":
     - group "The guide's text":
       - heading "The database is out." [level=2]
-      - paragraph: The database in demo-clustera accepts connections but does not respond. The shop times out with 504.
+      - paragraph: The database in demo-clusterb accepts connections but does not respond. The shop times out with 504.
       - heading "The cause is hidden" [level=2]
       - paragraph: Only the presenter sees what was done. When a shop fails, find the cause and submit it here.
       - form "Your finding":
@@ -47,8 +47,8 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 504 Timeout via testdb. Database: silent for 6 s. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clusterb: the shop returns 504 Timeout via testdb. Database: silent for 3 s. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "Replication between demo-clustera and demo-clusterb: unknown."
       - group "demo-clustera":
         - link "Open shop":
@@ -60,47 +60,34 @@
           - /url: /sites/demo-clusterb
           - text: Shop
         - group
-      - paragraph: "$ kubectl get rec # the Redis Enterprise cluster in demo-clustera"
+      - paragraph: "$ kubectl get rec # the Redis Enterprise cluster in demo-clusterb"
       - region "The rec of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 6m16s":
+            - row "demo-clusterb 3 7.22.0-28 Running Valid 22s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 26s":
-            - row "demo-clustera-1 2/2 Running 0 19s":
-            - row "demo-clustera-2 2/2 Running 0 14s":
+            - row "demo-clusterb-0 2/2 Running 0 8s":
+            - row "demo-clusterb-1 2/2 Running 0 7s":
+            - row "demo-clusterb-2 2/2 Running 0 6s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 39 s, then 200 for at least 46 s, then 500 for 26 s, then 504 for 6 s."
-        - listitem: "Database in demo-clustera: serving for at least 39 s, then serving for at least 44 s, then down for 27 s, then silent for 6 s."
+        - listitem: "Shop in demo-clusterb: 200 for at least 13 s, then 500 for 5 s, then 504 for 3 s."
+        - listitem: "Database in demo-clusterb: serving for at least 13 s, then down for 5 s, then silent for 3 s."
   - region "The shop's page":
     - combobox "The shop of":
-      - option "demo-clustera" [selected]
-      - option "demo-clusterb"
+      - option "demo-clustera"
+      - option "demo-clusterb" [selected]
     - button "Refresh"
     - iframe
 # drawn:
 #   A
 #   demo-clustera
-#   Shop
-#   504 Timeout
-#   for 6 s
-#   Service
-#   testdb
-#   Database
-#   silent for 6 s
-#   3 of 3 pods ready
-#   quorum
-#   Redis Enterprise cluster (rec)
-#   Running
-#   B
-#   demo-clusterb
 #   Shop
 #   200 OK
 #   Service
@@ -111,24 +98,35 @@
 #   quorum
 #   Redis Enterprise cluster (rec)
 #   Running
+#   B
+#   demo-clusterb
+#   Shop
+#   504 Timeout
+#   for 3 s
+#   Service
+#   testdb
+#   Database
+#   silent for 3 s
+#   3 of 3 pods ready
+#   quorum
+#   Redis Enterprise cluster (rec)
+#   Running
 #   Active-
 #   Active
 #   replication
 #   unknown
 #   no response
 # drawn:
-#   demo-clustera
+#   demo-clusterb
 #   Shop
 #   200
-#   200
-#   500 · 26 s
+#   500
 #   504
 #   Database
 #   serving
-#   serving
-#   down · 27 s
-#   −2:00
-#   −1:30
+#   down
 #   −1:00
+#   −0:45
 #   −0:30
+#   −0:15
 #   now

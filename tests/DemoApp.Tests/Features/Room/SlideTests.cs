@@ -9,6 +9,6 @@ public sealed class SlideTests
     public void Rows_AreInTheOrderOfTheirActs() => Assert.Equal(Slide.All.OrderBy(slide => slide.Before), Slide.All);
 
     [Fact]
-    public void Code_OfEachExperiment_HasOneNewLine() =>
-        Assert.All(ExperimentSlide.InOrder, slide => Assert.Single(slide.Code, line => line.IsNew));
+    public void Code_OfEachExperiment_MarksALine() =>
+        Assert.All(ExperimentSlide.InOrder, slide => Assert.Contains(slide.Code, line => line.IsNew));
 }

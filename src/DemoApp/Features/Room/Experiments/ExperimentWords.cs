@@ -65,7 +65,7 @@ internal static class ExperimentWords
         {
             ShowsCode = false,
             Headline = sample.Count == 0 ? "Over one connection, who gets a reply?" : $"{Capitalize(DescribeCounts(sample, counted))}.",
-            Explanation = $"{service}Each {keeper} keeps its connection.{neighbour}",
+            Explanation = $"{service}Unlike the shop, each {keeper} keeps its one connection.{neighbour}",
             Conclusion = sample.Count == 0 ? NoResult : null,
         };
     }
