@@ -10,7 +10,7 @@
         - text: The operator restores the cluster, but
         - strong: the database needs its own recovery
         - text: .
-      - paragraph: Its disk has a snapshot or a log, but only up to the break.
+      - paragraph: Its snapshot or log on disk ends at the break.
       - paragraph: It gets the newer writes from the other copies, and serves again.
       - heading "It takes a person to repair the database." [level=2]
       - paragraph: The database in demo-clustera is serving again. Its data was resynced from demo-clusterb.

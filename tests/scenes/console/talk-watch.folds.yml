@@ -6,10 +6,9 @@
       - paragraph:
         - timer "Length of the talk": 0:16
         - text: until 3:15
-      - paragraph: Every pod is green.
+      - paragraph: Every pod is green. Only one has the database's proxy, so the Service has one endpoint.
       - paragraph:
         - strong: The pods are back, but the database is not.
-      - paragraph: Only one has the database's proxy, so the Service has one endpoint.
       - paragraph:
         - text: The shop's probe times out, so its
         - strong: circuit breaker
@@ -75,9 +74,9 @@
             - text: "The pods are coming back. A recovery is meant for a dead cluster, so it rebuilds the nodes, but starts no database on them. [While it refuses: The database refuses every connection, so the shop fails at once.] [While it is silent: The Service has an endpoint again, but nothing answers: 504.]"
           - paragraph:
             - strong: "Watch:"
-            - text: Every pod is green.
+            - text: Every pod is green. Only one has the database's proxy, so the Service has one endpoint.
             - strong: The pods are back, but the database is not.
-            - text: "Only one has the database's proxy, so the Service has one endpoint. [While it is silent: The shop's probe times out, so its"
+            - text: "[While it is silent: The shop's probe times out, so its"
             - strong: circuit breaker
             - text: is open, and nobody waits.]
           - paragraph:
@@ -94,7 +93,7 @@
             - strong: "Repair:"
             - text: The operator restores the cluster, but
             - strong: the database needs its own recovery
-            - text: . Its disk has a snapshot or a log, but only up to the break. It gets the newer writes from the other copies, and serves again.
+            - text: . Its snapshot or log on disk ends at the break. It gets the newer writes from the other copies, and serves again.
           - paragraph:
             - strong: "Reset:"
             - text: Here are three things to take home.

@@ -6,10 +6,9 @@
       - paragraph:
         - timer "Length of the talk": 0:16
         - text: until 3:15
-      - paragraph: Every pod is green.
+      - paragraph: Every pod is green. Only one has the database's proxy, so the Service has one endpoint.
       - paragraph:
         - strong: The pods are back, but the database is not.
-      - paragraph: Only one has the database's proxy, so the Service has one endpoint.
       - paragraph:
         - text: The shop's probe times out, so its
         - strong: circuit breaker
