@@ -84,6 +84,9 @@ internal static class ExperimentWords
                 { Sample.Count: 0 } => NoResult,
                 { Sample.Failed: > 0 } => "Hedging only helps if one of its connections gets a reply in time.",
                 { IsCauseHidden: true } => "The shop's own client hedges too.",
+                // At a desk, no presenter draws the conclusion.
+                { Sample.Party: Party.Desk } when view.Connections?.Stuck is not null =>
+                    "A failover alone is not enough, so the shop hedges too. Hedge only what may run twice.",
                 _ => "The shop's own client hedges too, and so survives a silent database.",
             },
         };
