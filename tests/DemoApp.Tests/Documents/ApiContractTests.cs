@@ -123,7 +123,7 @@ public sealed class ApiContractTests(RunningApplication program) : IClassFixture
         var valid = call.Path switch
         {
             "/api/v1/sites/{cluster}/cart" => """{"product":"mug"}""",
-            "/api/v1/predictions/{id}" => """{"answer":"works"}""",
+            "/api/v1/predictions/{id}" or "/api/v1/desk/predictions/{id}" => """{"answer":"works"}""",
             _ => """{"width":1,"height":1}""",
         };
         var (status, body) = await SendAsync(unknown, call.NeedsBody ? valid : null, "application/json");
