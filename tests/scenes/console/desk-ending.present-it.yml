@@ -2,7 +2,7 @@
 - main:
   - region "Guide":
     - group "The guide's text":
-      - heading "Present it" [level=2]
+      - heading "To present it" [level=2]
       - paragraph: A talk shows this outage on a projector, and the room predicts it on their phones. Start over, and then start the talk.
       - paragraph: "To let phones in, restart DemoApp for a room:"
       - code: demoapp --room

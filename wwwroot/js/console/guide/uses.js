@@ -15,7 +15,7 @@ export function createUses({ onSelect }) {
   const toTeach = createButton("Teach with it", "teach"), toTest = createButton("Test your service", "test");
   const others = el("div.other-uses", {}, toTeach, toTest);
   const toDrill = el("p", {}, el("a", { href: rooted("/drill") }, "Solve a drill yourself"), ", with kubectl.");
-  const present = createPanel("Present it", "speaker-notes.md",
+  const present = createPanel("To present it", "speaker-notes.md",
     paragraph("A talk shows this outage on a projector, and the room predicts it on their phones. Start over, and then start the talk."),
     paragraph("To let phones in, restart DemoApp for a room:"),
     command("demoapp --room"), explainDemoapp());
