@@ -9,6 +9,7 @@ using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 using StackExchange.Redis;
 using Xunit;
 
@@ -243,7 +244,8 @@ public sealed class LabServiceTests : IDisposable
                 Reached.TrySetResult();
                 Released.Task.Wait();
             }
-            return log;
+            // A socket that is aborted while it receives logs an ObjectDisposedException, at a level that users do not see.
+            return categoryName == "Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets" ? NullLogger.Instance : log;
         }
 
         public void AddProvider(ILoggerProvider provider)
