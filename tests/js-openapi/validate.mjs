@@ -1,6 +1,6 @@
 // @ts-check
 // Validates a running DemoApp's responses and feed against its OpenAPI document with ajv, which applies "nullable" as OpenAPI 3.0.3
-// defines it. OpenApiDocumentTests.cs runs it. Usage: node tests/js-openapi/validate.mjs URL
+// defines it. OpenApiDocumentTests.cs runs it. Usage: node tests/js-openapi/validate.mjs URL PASSCODE
 import assert from "node:assert/strict";
 import { Ajv } from "ajv";
 
@@ -15,7 +15,7 @@ for (const [path, calls] of Object.entries(document.paths)) {
   const schema = calls.get?.responses[200]?.content?.["application/json"]?.schema;
   // The calls with an id return the same schemas as the lists. Only a team's lab has a progress.
   if (!schema || path.includes("{id}") || path === "/api/v1/progress") continue;
-  check(path, schema, await get(path.replace(/\{\w+\}/, "demo-clustera")));
+  check(path, schema, await get(path.replace(/\{\w+\}/, "demo-clustera"), calls.get.security ? process.argv[3] : undefined));
   checked.responses++;
 }
 
@@ -53,10 +53,11 @@ function check(place, schema, value) {
 
 /**
  * @param {string} path
+ * @param {string} [passcode]
  * @returns {Promise<any>}
  */
-async function get(path) {
-  const response = await fetch(new URL(path, process.argv[2]));
+async function get(path, passcode) {
+  const response = await fetch(new URL(path, process.argv[2]), { headers: passcode ? { Authorization: `Bearer ${passcode}` } : {} });
   assert.ok(response.ok, `${path}: ${response.status}`);
   return response.json();
 }

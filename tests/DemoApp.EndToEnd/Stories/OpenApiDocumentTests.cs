@@ -56,12 +56,13 @@ public sealed class OpenApiDocumentTests(RecordedStory story) : RecordedStoryTes
         var document = await GetAsync(Document);
         var (schemas, violations) = (new OpenApiSchemas(document), new List<string>());
         // The calls with an id return the same schemas as the lists.
-        foreach (var (path, _) in document["paths"]!.AsObject().Where(path => !path.Key.Contains("{id}", StringComparison.Ordinal)))
+        foreach (var (path, calls) in document["paths"]!.AsObject().Where(path => !path.Key.Contains("{id}", StringComparison.Ordinal)))
         {
             // Only a team's lab has a progress, and ProgressTests checks that.
             if (path != "/api/v1/progress" && schemas.FindResponseSchema("GET", path, 200) is { } schema)
             {
-                var response = await GetAsync(path.Replace("{cluster}", "demo-clustera", StringComparison.Ordinal));
+                var isForPresenters = calls!["get"]!["security"] is not null;
+                var response = await GetAsync(path.Replace("{cluster}", "demo-clustera", StringComparison.Ordinal), isForPresenters);
                 violations.AddRange(schemas.FindViolations(response, schema, path));
             }
         }
@@ -78,7 +79,7 @@ public sealed class OpenApiDocumentTests(RecordedStory story) : RecordedStoryTes
             MissingTool.Skip("ajv is not installed; run npm ci in tests/js-openapi");
         }
 
-        (await Tool.RunAsync("node", [Path.Combine(folder, "validate.mjs"), $"{Lab.Address}"])).Succeeded();
+        (await Tool.RunAsync("node", [Path.Combine(folder, "validate.mjs"), $"{Lab.Address}", DemoProgram.Passcode])).Succeeded();
     }
 
     [Fact]
@@ -133,6 +134,11 @@ public sealed class OpenApiDocumentTests(RecordedStory story) : RecordedStoryTes
         Assert.Equal(400, await Lab.StatusAsync("/api/v1/live/stream?limit=0"));
     }
 
-    private async Task<JsonNode> GetAsync(string path) =>
-        JsonNode.Parse(await Lab.Http.GetStringAsync(path, TestContext.Current.CancellationToken))!;
+    private async Task<JsonNode> GetAsync(string path, bool asPresenter = false)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Get, path);
+        request.Headers.Authorization = asPresenter ? new("Bearer", DemoProgram.Passcode) : null;
+        using var response = await Lab.Http.SendAsync(request, TestContext.Current.CancellationToken);
+        return JsonNode.Parse(await response.EnsureSuccessStatusCode().Content.ReadAsStringAsync(TestContext.Current.CancellationToken))!;
+    }
 }

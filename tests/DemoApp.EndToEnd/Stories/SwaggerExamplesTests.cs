@@ -81,7 +81,7 @@ public sealed class SwaggerExamplesTests(SharedLab shared) : SharedLabTests(shar
         var page = await (await BrowsersAsync()).OpenAsync(address);
 
         await Expect(page.Locator(".opblock-tag > a")).ToHaveTextAsync(
-            ["Operations", "Clusters", "Report", "Shop", "Drill", "Lab", "Live", "Presenter", "Probes", "Strategies", "Workshop"]);
+            ["Operations", "Clusters", "Report", "Shop", "Desk", "Drill", "Lab", "Live", "Presenter", "Probes", "Strategies", "Workshop"]);
         foreach (var (method, path) in new[] { ("POST", "/api/v1/operations"), ("GET", "/api/v1/clusters"), ("GET", "/api/v1/report") })
         {
             // Swagger UI animates the scroll, and the end of one animation would stop the next.
