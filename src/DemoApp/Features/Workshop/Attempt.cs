@@ -24,7 +24,9 @@ internal sealed record Attempt(DateTimeOffset At)
     public static bool IsSeen(ProgressRecord record, TeamFacts facts)
     {
         var hasFilledCart = record.Step == TeamStep.Stake && facts.HasCartChanged;
-        return hasFilledCart || facts.IsDatabaseRecovering
+        // The recovery after a second break belongs to no step.
+        var isRepairing = facts.IsDatabaseRecovering && !record.HasRepaired;
+        return hasFilledCart || isRepairing
             || facts.Writes.Any(write => BelongsTo(record.NextTask, write, record.Outage?.Cluster));
     }
 
