@@ -6,7 +6,6 @@
       - paragraph:
         - timer "Length of the talk": 1:51
         - text: until 12:00
-      - paragraph: Here are three things to take home.
       - paragraph:
         - strong: Ready pods are not a working database.
       - paragraph:
@@ -14,7 +13,7 @@
       - paragraph:
         - strong: The replica has to exist before the outage.
       - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5.4 s."
-      - paragraph: Your phone offers a page with all this, and a program to try. Save it now, because it goes when my laptop does.
+      - paragraph: Your phone has a page to take home. Save it now.
       - heading "The outage is over." [level=2]
       - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5.4 s."
       - paragraph: Take the audience's questions.

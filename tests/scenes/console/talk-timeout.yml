@@ -12,9 +12,7 @@
       - paragraph:
         - text: I add
         - strong: "one line: a timeout"
-        - text: of one second.
-      - paragraph: It does not bring the database back. But now you decide how long a user waits, and you have time for something else.
-      - paragraph: "The shop adds a circuit breaker: while the database is known to be out, it does not even try."
+        - text: with Polly. The call only fails sooner.
       - paragraph: With one Redis, the client's own timeouts are enough. Use Polly when a call may go to a second database, because its timeout limits all attempts together.
       - paragraph:
         - strong: Every call needs a timeout.

@@ -96,11 +96,10 @@
             - text: . Its snapshot or log on disk ends at the break. It gets the newer writes from the other copies, and serves again.
           - paragraph:
             - strong: "Reset:"
-            - text: Here are three things to take home.
             - strong: Ready pods are not a working database.
             - strong: Every call needs a timeout.
             - strong: The replica has to exist before the outage.
-            - text: Your phone offers a page with all this, and a program to try. Save it now, because it goes when my laptop does.
+            - text: Your phone has a page to take home. Save it now.
       - group:
         - text: Questions that audiences ask
         - group: Is this real?

@@ -71,7 +71,7 @@ public sealed class TeamConsoleTests
     }
 
     [Fact]
-    public async Task Question_InABrowserWithoutTheShop_Counts_OutlastsAReload_AndIsAskedAgainAfterStartOver()
+    public async Task Question_InABrowserWithoutTheShop_Counts_OutlastsAReload_AndStaysDecidedAfterStartOver()
     {
         await using var program = await DemoProgram.StartAsync("0.05", Team);
         await using var browsers = await Browsers.StartAsync();
@@ -100,8 +100,9 @@ public sealed class TeamConsoleTests
         await program.DoAsync(Requests.Reset);
         await Expect(guide.Locator("[aria-current=step]")).ToHaveTextAsync("Put something at stake");
         await Button(console, "Break").ClickAsync();
-        await Expect(Button(console, "works")).ToHaveAttributeAsync("aria-pressed", "false");
-        await Expect(commands).ToBeHiddenAsync();
+        await Expect(commands).ToContainTextAsync("clusterRecovery");
+        await Expect(commands).ToBeVisibleAsync();
+        await Expect(Button(console, "works")).ToBeHiddenAsync();
         browsers.AssertNoComplaints();
     }
 
