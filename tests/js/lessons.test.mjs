@@ -83,6 +83,6 @@ test("EndingFigures_LeadWithTheDowntime_AndCountOnlyWhatAttendeesDid", () => {
   const unchecked = { writes: { total: 3, lost: 0, notHere: 0 }, headline: { ...report.headline, writesLost: null } };
   assert.deepEqual(figures(unchecked), ["1 min 24 s shop downtime", "1,200 of 2,000 requests failed"]);
   assert.equal(figures({ endedAt: iso(9) }), undefined);
-  assert.deepEqual(endingFigures(report, { cluster: "a", beganAt: iso(10), story: "story-1" }).slice(0, 2),
-    [{ text: "1 min 24 s", label: "shop downtime, with the talk's pauses" }, { text: "1,200", label: "requests failed" }]);
+  assert.deepEqual(endingFigures(report, { cluster: "a", beganAt: iso(10), story: "story-1" }, true).slice(0, 2),
+    [{ text: "1 min 24 s", label: "shop downtime in a, with the talk's pauses" }, { text: "1,200", label: "requests failed" }]);
 });

@@ -87,7 +87,7 @@
           - listitem: Every call needs a timeout.
           - listitem: The replica has to exist before the outage.
         - list:
-          - listitem: 34 s shop downtime, with the talk's pauses
+          - listitem: 34 s shop downtime
           - listitem: 17 requests failed
           - listitem: 0 writes lost
       - list:

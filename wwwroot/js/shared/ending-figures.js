@@ -9,17 +9,17 @@ import { duration } from "./format.js";
  * Shop downtime comes first, because it is measured with or without a room. The others exist only if attendees made some.
  * @param {Report} report
  * @param {Pick<Ending, "cluster" | "beganAt"> & { story?: string | null }} ending
- * @param {boolean} namesCluster For a screen that does not show the cluster elsewhere. If several failed, it is always named.
+ * @param {boolean} standsAlone For a screen that shows nothing else of the outage. Its label also names the cluster and a talk's pauses.
  * @returns {Figure[] | null} Null if the report is not about this outage.
  */
-export function endingFigures(report, { cluster, beganAt, story }, namesCluster = false) {
+export function endingFigures(report, { cluster, beganAt, story }, standsAlone = false) {
   const site = report.sites.find(({ site: name }) => name === cluster);
   if (!site || Date.parse(report.endedAt ?? "") < Date.parse(beganAt)) return null;
   const { total, refused500, silent504 } = site.requests, { replicas } = report;
   const isAmbiguous = report.sites.some((other) => other !== site && other.times?.stoppedAt);
-  const label = namesCluster || isAmbiguous ? `shop downtime in ${cluster}` : "shop downtime";
+  const label = standsAlone || isAmbiguous ? `shop downtime in ${cluster}` : "shop downtime";
   // In a talk, the shop stays down for as long as the presenter speaks.
-  const figures = [{ text: downtimeOf(report, site), label: story ? `${label}, with the talk's pauses` : label }];
+  const figures = [{ text: downtimeOf(report, site), label: story && standsAlone ? `${label}, with the talk's pauses` : label }];
   if (total > 0) figures.push(requestsFigure(refused500 + silent504, story ? null : total));
   const writesLost = report.headline?.writesLost;
   if (typeof writesLost === "number") figures.push(writesFigure(report, writesLost));
