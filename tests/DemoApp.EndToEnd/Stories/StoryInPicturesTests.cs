@@ -65,7 +65,7 @@ public sealed class StoryInPicturesTests
         await cordon.LiftAsync();
         await scene.ActIsAsync("Watch");
         await scene.SitesAreAsync("Silent", "Silent");
-        await Expect(console.Locator(".guide-advice")).ToContainTextAsync("It may stay down until somebody repairs it");
+        await Expect(console.Locator(".guide-prompt")).ToContainTextAsync("How long does a plain Redis client wait?");
         await Expect(ada.Locator("main")).ToContainTextAsync("504");
         await Expect(ben.Locator("main")).ToContainTextAsync("504");
         await Expect(cleo.Locator("#state")).ToHaveTextAsync("Serving");

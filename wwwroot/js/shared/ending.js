@@ -19,7 +19,7 @@ export function waitSentence(report, ending) {
   return waits?.site === ending.cluster ? waits.timeoutSummary ?? "" : "";
 }
 
-export function createEnding({ namesCluster = false } = {}) {
+export function createEnding({ standsAlone = false } = {}) {
   const takeaways = el("ol.takeaways"), figures = el("ul.closing-figures");
   const missing = el("li", {}, "No report of this outage is available.");
   /** @type {Ending | null} */
@@ -33,7 +33,7 @@ export function createEnding({ namesCluster = false } = {}) {
     nextPoll = performance.now() + POLL_MS;
     const { ok, status, body } = await getReport(asked.report ?? "");
     if (asked.beganAt !== ending?.beganAt) return;
-    const measured = ok ? endingFigures(body, asked, namesCluster) : null;
+    const measured = ok ? endingFigures(body, asked, standsAlone) : null;
     if (!ok || measured === null) {
       // A missing report may still be written, but that gets less likely. A request that failed says nothing about the report.
       if (ok || status === 404) nextPoll = performance.now() + POLL_MS * 2 ** misses++;

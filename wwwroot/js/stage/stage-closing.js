@@ -11,7 +11,7 @@ import { createTakeHome } from "./stage-take-home.js";
 
 /** @param {{ closing: HTMLElement, result: HTMLElement, way: HTMLElement }} hosts */
 export function createClosing({ closing: section, result, way }) {
-  const ending = createEnding({ namesCluster: true }), timeline = el("div"), takeHome = createTakeHome();
+  const ending = createEnding({ standsAlone: true }), timeline = el("div"), takeHome = createTakeHome();
   const bands = createBands(timeline, { showsSteps: true, hasHeading: false });
   const showResult = createLessonResult(result), back = el("span"), forward = el("strong");
 
