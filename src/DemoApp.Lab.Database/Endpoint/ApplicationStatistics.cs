@@ -124,7 +124,8 @@ internal sealed class ApplicationStatistics(TimeProvider time)
                 if (one.Greeting is { } greeting && owners.TryGetValue((greeting, one.Address), out var all) && all.Contains(one))
                 {
                     var unnamed = greetings[(greeting, one.Address)];
-                    (waits, shared) = all.Count == 1 ? (waits.Add(unnamed), shared) : (waits, unnamed);
+                    var isOnlyOwner = all.Count == 1 && !IsGreetingOfDemoApp(greeting, one.Address);
+                    (waits, shared) = isOnlyOwner ? (waits.Add(unnamed), shared) : (waits, unnamed);
                 }
 
                 text.Append(invariant, $"application:unanswered={waits.Count},longest_wait_ms={Milliseconds(waits.Longest)},")
@@ -143,6 +144,10 @@ internal sealed class ApplicationStatistics(TimeProvider time)
     private static long Milliseconds(TimeSpan? duration) => duration is { } known ? (long)Math.Round(known.TotalMilliseconds) : -1;
 
     private static bool IsDemoApp(ApplicationCounters one) => one.Name.StartsWith("demoapp-", StringComparison.Ordinal);
+
+    /// <summary>With a password, DemoApp's own clients begin with AUTH, as most others do.</summary>
+    private bool IsGreetingOfDemoApp(string greeting, IPAddress address) =>
+        applications.Values.Any(own => IsDemoApp(own) && own.Greeting == greeting && own.Address.Equals(address));
 
     private void CountCommands(ApplicationCounters counters, long count)
     {

@@ -44,10 +44,11 @@ internal static class LabClusters
             builder.Services.AddSingleton<KeyRepair>().AddSingleton<IResettableLab, ResettableLab>();
         }
         builder.Configuration["Operations:RemoveNodes"] ??= "true";
-        var prefix = "";
+        // A silent testdb knows a client only by its first command, and HELLO would let DemoApp's waits count as an application's.
+        var (prefix, options) = ("", ",$HELLO=,$CONFIG=");
         if (builder.Configuration["Lab:TestdbPassword"] is { Length: > 0 } password)
         {
-            prefix = $"redis://:{Uri.EscapeDataString(password)}@";
+            (prefix, options) = ($"redis://:{Uri.EscapeDataString(password)}@", "");
             builder.Services.AddSingleton(new SettingNote(
                 $"testdb listens on {builder.Configuration["Lab:TestdbAddress"] ?? "127.0.0.1"} and requires Lab:TestdbPassword. "
                 + "Pass it to redis-cli in REDISCLI_AUTH, or add --askpass."));
@@ -58,9 +59,9 @@ internal static class LabClusters
             Context = cluster.Name,
             Kubeconfig = lab.Kubeconfig,
             Database = cluster.Database,
-            Testdb = $"{prefix}{cluster.Testdb}",
+            Testdb = $"{prefix}{cluster.Testdb}{options}",
             ReplicationAddress = cluster.Name,
-            Federated = $"{prefix}{cluster.TestdbFederated}",
+            Federated = $"{prefix}{cluster.TestdbFederated}{options}",
         });
         var apiPorts = lab.HasOwnApis ? lab.Clusters.Select(cluster => cluster.KubernetesApi.Port) : [];
         builder.Services.Replace(ServiceDescriptor.Singleton(target with { Clusters = [.. clusters], LabApiPorts = [.. apiPorts] }));

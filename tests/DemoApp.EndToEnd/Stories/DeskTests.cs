@@ -110,7 +110,7 @@ public sealed class DeskTests
     }
 
     /// <param name="stop">The id of the question or of the experiment's slide, or nothing.</param>
-    private static Task<string> StopsAtAsync(DemoProgram program, string stop) => Until.SeenAsync(
+    internal static Task<string> StopsAtAsync(DemoProgram program, string stop) => Until.SeenAsync(
         $"the desk to stop at '{stop}'",
         async () =>
         {
@@ -120,7 +120,7 @@ public sealed class DeskTests
         seen => seen == stop);
 
     /// <summary>On a busy machine, even a serving database may take longer than the clients' timeout.</summary>
-    private static Task<int> SendUntilAsync(DemoProgram program, string slide, Func<int, bool> isExpected) =>
+    internal static Task<int> SendUntilAsync(DemoProgram program, string slide, Func<int, bool> isExpected) =>
         Until.SeenAsync($"the replies on {slide}", async () => (int)(await SendAsync(program, slide))["replied"]!, isExpected);
 
     private static async Task<JsonNode> SendAsync(DemoProgram program, string slide)

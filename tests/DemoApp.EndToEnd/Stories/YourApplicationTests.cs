@@ -69,8 +69,8 @@ public sealed class YourApplicationTests
     private static void AssertApiAgrees(Dictionary<string, JsonNode> seen, RequestLog log, long brokenAt, long returnedAt)
     {
         Assert.Equal(All.Append("demoapp-shop").Order(), seen.Keys.Order());
-        // These block on one connection, so testdb sees the wait that they measure. One greets first, and two connect for each request.
-        Assert.All(["redis-py-timeout", "redis-py-resp3", "phpredis-defaults", "phpredis-timeout"], name =>
+        // These block on one connection, so testdb sees the wait that they measure. Two connect for each request.
+        Assert.All(["redis-py-timeout", "phpredis-defaults", "phpredis-timeout"], name =>
         {
             var reported = Milliseconds(seen[name]["outage"]!["longestWaitSeconds"]);
             var measured = log.LongestWait(name, brokenAt, returnedAt);
@@ -78,6 +78,8 @@ public sealed class YourApplicationTests
             Assert.InRange(reported, Math.Max(800, measured - 3000), measured + 800);
             Assert.Equal(name.EndsWith("-timeout", StringComparison.Ordinal), seen[name]["outage"]!["gaveUp"]!.GetValue<bool>());
         });
+        // StackExchange.Redis begins with HELLO too, and has the same address, so nobody can know whose those waits were.
+        Assert.Null(seen["redis-py-resp3"]["outage"]!["longestWaitSeconds"]);
         Assert.All(FailOver, name =>
         {
             var failover = seen[name]["failover"]!;
