@@ -83,7 +83,7 @@ public sealed class StoryInPicturesTests
         await Expect(cleo.Locator(".failed-over")).ToHaveCountAsync(0);
         await scene.SitesAreAsync("Silent", "Serving");
         await Expect(stage.Cluster(0)).ToHaveAttributeAsync("data-served-by", "demo-clusterb");
-        await Expect(stage.Locator("[data-band=shop] [data-tone=Silent]").First).ToBeVisibleAsync();
+        await Expect(stage.Locator("#command")).ToContainTextAsync("testdb-federated");
         await Expect(stage.Locator("#wall-words")).ToHaveTextAsync("All 3 attendees see the shop");
         await scene.KeepAsync("4-federate");
 
