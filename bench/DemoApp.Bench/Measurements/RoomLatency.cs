@@ -28,7 +28,7 @@ internal static class RoomLatency
             Compare("time of a tap in a full room", near, shop => shop.Taps),
             Compare("time of a refresh with Redis 30 ms away", far, shop => shop.Refreshes),
             Compare("time of a tap with Redis 30 ms away", far, shop => shop.Taps),
-            Figure.AtMost("median refresh with Redis 30 ms away, versus a PING", ratio, 1.25, "×", $"PING: {far[0].Pings.Median():0.0} ms"),
+            Figure.AtMost("median refresh with Redis 30 ms away, versus a PING", ratio, 1.1, "×", $"PING: {far[0].Pings.Median():0.0} ms"),
         ];
     }
 
