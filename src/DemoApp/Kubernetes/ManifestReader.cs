@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using DemoApp.Kubernetes.Kubeconfigs;
 using DemoApp.Platform.Files;
 using k8s;
@@ -11,10 +12,16 @@ namespace DemoApp.Kubernetes;
 /// </summary>
 internal static class ManifestReader
 {
-    public static T Read<T>(string path)
+    /// <summary>During an outage the guide drafts the failover's plan at every change, so each manifest is parsed only once.</summary>
+    private static readonly ConcurrentDictionary<string, string> JsonByPath = [];
+
+    /// <returns>A new object, which the caller may change.</returns>
+    public static T Read<T>(string path) => KubernetesJson.Deserialize<T>(JsonByPath.GetOrAdd(path, ReadAsJson));
+
+    private static string ReadAsJson(string path)
     {
         var stream = new YamlStream();
         stream.Load(new StringReader(ManifestFiles.Text(path)));
-        return KubernetesJson.Deserialize<T>(stream.Documents[0].RootNode.ToJson()!.ToJsonString());
+        return stream.Documents[0].RootNode.ToJson()!.ToJsonString();
     }
 }
