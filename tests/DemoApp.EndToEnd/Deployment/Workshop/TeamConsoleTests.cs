@@ -71,6 +71,27 @@ public sealed class TeamConsoleTests
     }
 
     [Fact]
+    public async Task OpenConsole_AfterARestartWithOrWithoutTheTeam_HasTheGuideThatFits()
+    {
+        var urls = $"--Urls=http://127.0.0.1:{FreePort.Next()}";
+        await using var alone = await DemoProgram.StartAsync("0.05", urls);
+        await using var browsers = await Browsers.StartAsync();
+        var console = await browsers.OpenAsync(alone.SignInLink, 1440, 900);
+        var (breakButton, teamStep) = (Button(console, "Break demo-clustera"), Button(console, "Put something at stake"));
+        await Expect(breakButton).ToBeVisibleAsync();
+
+        await alone.InterruptAsync();
+        await using var withTeam = await DemoProgram.RestartAsync(alone, urls, Team);
+        await Expect(teamStep).ToBeVisibleAsync();
+        await Expect(breakButton).ToBeHiddenAsync();
+
+        await withTeam.InterruptAsync();
+        await using var aloneAgain = await DemoProgram.RestartAsync(withTeam, urls);
+        await Expect(breakButton).ToBeVisibleAsync();
+        await Expect(teamStep).ToBeHiddenAsync();
+    }
+
+    [Fact]
     public async Task Question_InABrowserWithoutTheShop_Counts_OutlastsAReload_AndStaysDecidedAfterStartOver()
     {
         await using var program = await DemoProgram.StartAsync("0.05", Team);
