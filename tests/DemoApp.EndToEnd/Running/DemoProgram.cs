@@ -28,7 +28,9 @@ internal sealed partial class DemoProgram : IAsyncDisposable
         string[] arguments =
         [
             "--Urls=http://127.0.0.1:0", "--Lab:KubernetesPort=0", "--Lab:TestdbPort=0",
-            $"--Lab:DataDirectory={DataDirectory}", $"--Lab:Pace={pace}", $"--Presenter:Passcode={Passcode}", .. settings,
+            $"--Lab:DataDirectory={DataDirectory}", $"--Lab:Pace={pace}", $"--Presenter:Passcode={Passcode}",
+            // Without a lab, the default is one folder in the checkout, where a program would resume the outage of another test.
+            $"--Report:Directory={Path.Combine(DataDirectory, "reports")}", .. settings,
         ];
 
         var kind = surroundings is null ? "hosted" : "process";
