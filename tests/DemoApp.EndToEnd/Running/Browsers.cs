@@ -61,15 +61,19 @@ internal sealed class Browsers : IAsyncDisposable
         {
             if (message.Type == "error" && !IsPartOfTheDemo(message))
             {
-                complaints.Enqueue($"{page.Url}: {message.Text}");
+                complaints.Enqueue($"{page.Url}: {message.Text} ({message.Location})");
             }
         };
         return page;
     }
 
-    /// <summary>The shop fails on purpose, and a phone may send one more request of the experiment after its slide has gone.</summary>
-    private static bool IsPartOfTheDemo(IConsoleMessage message) => HasStatus(message, "50")
-        || (HasStatus(message, "409") && message.Location.Contains("/api/v1/experiment", StringComparison.Ordinal));
+    /// <summary>The shop fails on purpose.</summary>
+    private static bool IsPartOfTheDemo(IConsoleMessage message) => HasStatus(message, "50") || IsUntimelyExperiment(message);
+
+    /// <summary>A phone may send a request after its slide has gone, or after a reload while its last one still waits.</summary>
+    private static bool IsUntimelyExperiment(IConsoleMessage message) =>
+        message.Location.Contains("/api/v1/experiment", StringComparison.Ordinal)
+        && (HasStatus(message, "409") || HasStatus(message, "429"));
 
     private static bool HasStatus(IConsoleMessage message, string start) =>
         message.Text.Contains($"status of {start}", StringComparison.Ordinal);

@@ -77,18 +77,23 @@ public sealed class TeamConsoleTests
         await using var alone = await DemoProgram.StartAsync("0.05", urls);
         await using var browsers = await Browsers.StartAsync();
         var console = await browsers.OpenAsync(alone.SignInLink, 1440, 900);
-        var (breakButton, teamStep) = (Button(console, "Break demo-clustera"), Button(console, "Put something at stake"));
-        await Expect(breakButton).ToBeVisibleAsync();
+        await ExpectConsoleAsync("DemoApp", "Break demo-clustera");
 
         await alone.InterruptAsync();
         await using var withTeam = await DemoProgram.RestartAsync(alone, urls, Team);
-        await Expect(teamStep).ToBeVisibleAsync();
-        await Expect(breakButton).ToBeHiddenAsync();
+        await ExpectConsoleAsync("Owls & <Co>", "Put something at stake");
 
         await withTeam.InterruptAsync();
         await using var aloneAgain = await DemoProgram.RestartAsync(withTeam, urls);
-        await Expect(breakButton).ToBeVisibleAsync();
-        await Expect(teamStep).ToBeHiddenAsync();
+        await ExpectConsoleAsync("DemoApp", "Break demo-clustera");
+
+        async Task ExpectConsoleAsync(string heading, string button)
+        {
+            await Expect(console.Locator("h1")).ToHaveTextAsync(heading);
+            await Expect(Button(console, button)).ToBeVisibleAsync();
+            // These views load last, and a module that fails to load would reload the page too.
+            await Expect(console.Locator("#view-kubectl .cluster").First).ToBeAttachedAsync();
+        }
     }
 
     [Fact]
