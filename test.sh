@@ -314,12 +314,12 @@ all() {
     export DEMOAPP_PROGRAM=${DEMOAPP_PROGRAM:-$results/program/demoapp}
   fi
   stories_and_linters
-  # Many of the long runs measure time, so they start after the linters have ended.
-  run_in_turn "$stories-full" -trait Tier=Full
-  report "$stories-full"
   # One test stays out of the sample, because Wine 8 makes it hang now and then (CONTRIBUTING.md).
   windows DemoApp.Lab.Database.Tests -class '*.FailoverTests' -class '*.Files.*' -method- '*.Primary_KilledWhileClientsWrite*'
   windows DemoApp.Tester.Tests -class '*.StartInfoTests'
+  # Many of the long runs measure time, so they come last, and no linter or compiler runs beside them.
+  run "$stories-full" -trait Tier=Full
+  report "$stories-full"
   finish
 }
 
