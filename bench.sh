@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Measures the figures of BENCHMARKS.md and writes them into that page. Needs Linux and an otherwise idle machine.
-#   ./bench.sh               everything: about 45 minutes after the builds
+#   ./bench.sh               everything: within an hour after the builds
 #   ./bench.sh page outage   the named measurements; a wrong name lists the right ones
 #   ./bench.sh --quick …     a short run that shows that they work; the page stays as it is
 #   ./bench.sh --build       only builds. The benchmark and its peers are not in the solution

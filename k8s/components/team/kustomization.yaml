@@ -5,7 +5,7 @@ resources:
 - quota.yaml
 - role.yaml
 patches:
-# A team's lab is idle most of the time. Compiling its code early and without profiles nearly halves its CPU time then, and costs up to a
+# A team's lab is idle most of the time. Compiling its code early and without profiles lowers its CPU time then, and costs up to a
 # fifth of the peak request rate. The runtime reads the threshold, 30 calls, as a hexadecimal number.
 - target:
     kind: Deployment
