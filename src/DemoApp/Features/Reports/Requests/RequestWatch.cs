@@ -9,23 +9,32 @@ namespace DemoApp.Features.Reports.Requests;
 /// </summary>
 internal sealed class RequestWatch(RequestDelegate next, RequestTallies tallies, TestdbSites sites, TimeProvider time)
 {
-    public Task InvokeAsync(HttpContext context) =>
-        tallies.Find(context.Request.Path.Value ?? "") is { } tally && !context.Request.IsFromFrame()
-            ? CountAsync(context, tally) : next(context);
+    public Task InvokeAsync(HttpContext context)
+    {
+        if (tallies.Find(context.Request.Path.Value ?? "") is { } tally && !context.Request.IsFromFrame())
+        {
+            CountBeforeResponse(context, tally);
+        }
+        return next(context);
+    }
 
-    private async Task CountAsync(HttpContext context, RequestTally tally)
+    /// <summary>Afterwards would be too late: a client that has its page may close the connection, or stop DemoApp.</summary>
+    private void CountBeforeResponse(HttpContext context, RequestTally tally)
     {
         var started = time.GetTimestamp();
         var site = sites.Find(tally.Site)!;
         var before = site.Route.Service;
-        await next(context);
-        // If the route changed meanwhile, a failure came from the old one and a page from the new one. That page is the failover.
-        var way = context.Response.ShownStatus() >= 500 ? before : site.Route.Service;
-        // Who left has not seen what would have come.
-        if (!context.RequestAborted.IsCancellationRequested
-            && tally.Count(context.Response.ShownStatus(), time.GetElapsedTime(started), way) is { } turn)
+        context.Response.OnStarting(() =>
         {
-            tallies.Tell(turn);
-        }
+            var status = context.Response.ShownStatus();
+            // If the route changed meanwhile, a failure came from the old one and a page from the new one. That page is the failover.
+            var way = status >= 500 ? before : site.Route.Service;
+            var hasClientLeft = context.RequestAborted.IsCancellationRequested;
+            if (!hasClientLeft && tally.Count(status, time.GetElapsedTime(started), way) is { } turn)
+            {
+                tallies.Tell(turn);
+            }
+            return Task.CompletedTask;
+        });
     }
 }

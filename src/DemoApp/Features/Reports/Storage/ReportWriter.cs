@@ -54,10 +54,10 @@ internal sealed partial class ReportWriter(
         return base.StartAsync(cancellationToken);
     }
 
-    /// <summary>Ends the current run and saves what was observed so far.</summary>
-    public override async Task StopAsync(CancellationToken cancellationToken)
+    /// <summary>Ends the current run at a shutdown, and saves what was observed so far.</summary>
+    public async Task FinishAsync(CancellationToken cancellationToken)
     {
-        await base.StopAsync(cancellationToken);
+        await StopAsync(cancellationToken);
         runs.Stop(Time.GetUtcNow());
         runs.Ended -= OnEnded;
         retries.Clear();

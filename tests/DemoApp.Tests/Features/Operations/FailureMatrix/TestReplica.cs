@@ -116,7 +116,7 @@ internal sealed class TestReplica : IAsyncDisposable
         Kill();
         if (host.Services.GetService<ReportWriter>() is { } writer)
         {
-            await writer.StopAsync(CancellationToken.None);
+            await writer.FinishAsync(CancellationToken.None);
         }
         using var now = new CancellationTokenSource(TimeSpan.FromMilliseconds(50));
         await host.StopAsync(now.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -9,6 +9,7 @@ using DemoApp.Features.Reports.Seconds;
 using DemoApp.Features.Reports.Storage;
 using DemoApp.Kubernetes;
 using DemoApp.Lab.Database.Tests;
+using DemoApp.Platform.Background;
 using DemoApp.Redis;
 using DemoApp.Tests.Features.Reports.Runs;
 using DemoApp.Tests.Running;
@@ -87,7 +88,7 @@ public sealed class ReportWriterTests(RunningApplication program) : IClassFixtur
         {
             runs.Step(RunPlay.Input(line.Split(' '), clusters), []);
         }
-        await writer.StopAsync(Ct);
+        await writer.FinishAsync(Ct);
 
         Assert.Equal(ReportJson.Write(finished), ReportJson.Write((await store.FindAsync(finished.Id, Ct))!));
         Assert.Equal(ReportJson.Write(finished), ReportJson.Write(Assert.Single(writer.Recent)));
@@ -111,6 +112,30 @@ public sealed class ReportWriterTests(RunningApplication program) : IClassFixtur
         var share = Create<ReportBuilder>(seconds).BuildShare(page, new(page.Run, RunPlay.Zero.AddSeconds(stop), EndReason.Stopped));
 
         Assert.Equal(4, share.Sites[0].Requests.Refused);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Report_AtAShutdown_HasTheLastRequest_WhicheverServiceStopsFirst(bool writerStopsFirst)
+    {
+        var store = CreateStore(new ReportFiles(Path.Combine(Path.GetDirectoryName(program.Kubeconfig)!, $"shutdown-{writerStopsFirst}")));
+        var (runs, seconds, tallies) = (Create<RunBook>(), new SecondLog(), Create<RequestTallies>(clock));
+        var closer = Create<SecondCloser>(tallies, seconds, Create<BuiltInVisitor>());
+        using var writer = Create<ReportWriter>(runs, Create<ReportBuilder>(seconds, clock), store, clock);
+        using var recorder = Create<TimelineRecorder>(runs, closer, writer, clock);
+        await writer.StartAsync(Ct);
+        PlayOutage(runs, lines: 4);
+        tallies.All[0].Count(500, TimeSpan.Zero, "testdb");
+
+        LoopService[] order = writerStopsFirst ? [writer, recorder] : [recorder, writer];
+        foreach (var service in order)
+        {
+            await service.StopAsync(Ct);
+        }
+
+        var report = (await store.FindNewestAsync(Ct))!;
+        Assert.Equal((EndReason.Stopped, 1), (report.EndReason, report.Sites[0].Requests.Refused500));
     }
 
     [Fact]
