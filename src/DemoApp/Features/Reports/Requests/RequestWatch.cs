@@ -18,7 +18,7 @@ internal sealed class RequestWatch(RequestDelegate next, RequestTallies tallies,
         return next(context);
     }
 
-    /// <summary>Afterwards would be too late: a client that has its page may close the connection, or stop DemoApp.</summary>
+    /// <summary>Once a client has its page, it may close the connection or stop DemoApp, so a later count could be lost.</summary>
     private void CountBeforeResponse(HttpContext context, RequestTally tally)
     {
         var started = time.GetTimestamp();
