@@ -140,6 +140,8 @@ run() { # name of the run (PROJECT or PROJECT-SUFFIX), options of xunit. "dotnet
     Quick) command+=("${small[@]}") ;;
     Ci) command+=(-trait- Tier=Full) ;;
   esac
+  # Otherwise xunit times all rows of a theory as one test, and twenty slow seeds count as hung.
+  [ -z "${MANY_SEEDS:-}" ] || command+=(-preEnumerateTheories)
   # With -noColor, xunit would pass a value of this variable to the tested programs that Celery refuses.
   NO_COLOR=1 "${command[@]}" -longRunning "$max_seconds" -result-trx "$results/$name.trx" >"$results/$name.log" 2>&1 &
   local runner=$!
