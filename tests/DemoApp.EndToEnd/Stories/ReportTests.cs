@@ -97,6 +97,9 @@ public sealed class ReportTests(RecordedStory story) : RecordedStoryTests(story)
         await page.Locator("#speed").SelectOptionAsync("16");
         await page.GetByRole(AriaRole.Button, new() { Name = "Play" }).ClickAsync();
         await Expect(page.Locator("#play")).ToHaveTextAsync("Play again");
+        // The diagram is not drawn behind the takeaways, and one slow frame can skip the repair. The stop before is the recording's end.
+        await page.Keyboard.PressAsync("PageUp");
+        await Expect(page.Cluster(0)).ToBeVisibleAsync();
         await page.ShopsAreAsync("Serving", "Serving");
         browsers.AssertNoComplaints();
     }
