@@ -54,6 +54,7 @@ internal sealed class FirefoxPages(Axe axe, FirefoxPage attendee, FirefoxPage co
     {
         foreach (var (page, who) in new[] { (attendee, "phone"), (console, "console"), (stage, "stage") })
         {
+            Assert.Equal("visible", await page.ReadAsync("document.visibilityState"));
             foreach (var theme in page == stage ? ["as projected"] : new[] { "dark", "light" })
             {
                 // The preference is the user's; a page that is told its theme keeps to that.

@@ -58,9 +58,9 @@ internal sealed partial class Firefox : IAsyncDisposable
     {
         // A container of its own for each: no page has the cookies of another.
         var container = (await driver.SendAsync("browser.createUserContext", new JsonObject()))["userContext"]!.GetValue<string>();
-        var tab = await driver.SendAsync(
-            "browsingContext.create", new JsonObject { ["type"] = "tab", ["background"] = true, ["userContext"] = container });
-        var page = new FirefoxPage(driver, tab["context"]!.GetValue<string>());
+        // A tab in the background is hidden, and a hidden page stops following the feed if its shared worker was slow to start.
+        var window = await driver.SendAsync("browsingContext.create", new JsonObject { ["type"] = "window", ["userContext"] = container });
+        var page = new FirefoxPage(driver, window["context"]!.GetValue<string>());
         await page.SizeAsync(width, height);
         await page.GotoAsync(address);
         return page;
