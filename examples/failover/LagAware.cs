@@ -1,5 +1,5 @@
 // Fails over between the clusters, and back once the first has caught up. Start it with: dotnet run LagAware.cs
-#:package StackExchange.Redis@4.0.10
+#:package StackExchange.Redis@4.0.39
 #:property PublishAot=false
 using System.Net;
 using StackExchange.Redis;

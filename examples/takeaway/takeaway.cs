@@ -1,7 +1,5 @@
-#:package StackExchange.Redis@4.0.10
+#:package StackExchange.Redis@4.0.39
 #:package Polly.Core@8.9.1
-// The client needs RESPite. Naming its version avoids a warning.
-#:package RESPite@4.0.39
 #:property PublishAot=false
 using System.Diagnostics;
 using Polly;
