@@ -1,6 +1,7 @@
 using DemoApp.Tester.Addresses;
 using DemoApp.Tester.Learning;
 using DemoApp.Tester.Processes;
+using DemoApp.Tester.ReadBack;
 using DemoApp.Tester.Requests;
 using DemoApp.Tester.Servers;
 using DemoApp.Tester.Wire;
@@ -45,6 +46,8 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
             probes.Add(await ProbeAsync(url, watch.MaxRequestTime, ct));
         }
         var baseline = watch.AddLedger(Exchanges, application.Load.Read(servedAt), probes);
+        var healthy = await new KeyReader(lab, lab.Sentinel?.Server ?? lab.Server, cluster: 0).ReadAsync(placements => placements, ct);
+        baseline = watch.AddRetention(baseline, application.Load.Read(servedAt), healthy);
         return baseline with { DeclaredWorkers = [.. Workers.Measure(application.StartedAt)] };
 
         bool IsSeed(Exchange exchange) =>
@@ -182,7 +185,7 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
         if (problem is not null)
         {
             var mayBeStarting = LastError is "" && !OnlyRedirects && (!HasStarted || urlsServedAt >= application.StartedAt);
-            var hint = SeedRemark ?? DatabaseRemark ?? (mayBeStarting ? " If it needs longer to start, raise --start-timeout." : "");
+            var hint = SeedRemark ?? DatabaseRemark ?? HangRemark ?? (mayBeStarting ? " If it needs longer to start, raise --start-timeout." : "");
             throw Explain($"Gave up after {Wording.Format(Options.StartTimeout)}. {problem}{hint}");
         }
 
@@ -274,6 +277,10 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
 
     private string? SeedRemark => isRestarted && MissingSeed is { } seed
         ? $"\nAt its first start it sent {seed}, and it has not done so again. If it needs that data, run data-loss alone or last."
+        : null;
+
+    private string? HangRemark => firstRequests is { IsHanging: true }
+        ? " The request is still open. Find out what it waits for, such as a client that has not connected."
         : null;
 
     /// <summary>StackExchange.Redis asks how many databases there are, and then fails by itself, so the server refuses nothing.</summary>

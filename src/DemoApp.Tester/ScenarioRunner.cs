@@ -1,6 +1,8 @@
 using DemoApp.Tester.Clients;
 using DemoApp.Tester.Learning;
 using DemoApp.Tester.Proxy;
+using DemoApp.Tester.ReadBack;
+using DemoApp.Tester.Requests;
 using DemoApp.Tester.Sentinel;
 using DemoApp.Tester.Verdicts;
 
@@ -73,7 +75,7 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
             Failover = failover,
             StallMonitor = stalls,
         };
-        var seen = await observer.WatchAsync(status => new Judge(status).IsComplete, ct);
+        var seen = await WatchAndReadBackAsync(observer, ct);
         seen = seen with { HasLostProcess = processes.Count > 0 && !processes.IsSubsetOf(application.Process!.FindFamily()) };
         if (seen.ExitCode is not null)
         {
@@ -114,6 +116,29 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
         var (observer, endedAt) = (new Observer(lab, application, last.Scenario, last.Baseline, last.BeganAt, last.ReturnedAt), Now);
         var timeout = Options.BackWithin + RecoveryRules.GetWindow(last.Baseline);
         return await lab.WaitAsync(() => RecoveryRules.HasRecovered(observer.Observe(), endedAt), timeout, ct);
+    }
+
+    /// <summary>While an id is missing, the watch goes on, because the application may yet put it back.</summary>
+    private async Task<Observation> WatchAndReadBackAsync(Observer observer, CancellationToken ct)
+    {
+        Reading? last = null;
+        while (true)
+        {
+            var seen = await observer.WatchAsync(status => new Judge(status).IsComplete, ct);
+            var master = seen.Failover is null ? lab.Sentinel?.Server : lab.Sentinel!.Replica;
+            var reader = new KeyReader(lab, master ?? lab.Server, seen.Scenario.NeedsSecondCluster ? 1 : 0);
+            var owed = new OwedIds(seen);
+            var reading = await reader.ReadAsync(owed.Filter, ct);
+            seen = seen with { Reading = reading.Confirm(last) };
+            if (new ReadBackRules(seen).IsFinal(isRepeated: last is not null))
+            {
+                // An application that is not restarted must not be blamed for these again.
+                lab.Log.Placements.Forget(lab.Log.Placements.Read(Now).Where(owed.IsLostToFault).Concat(seen.Reading.Missing));
+                return seen;
+            }
+            last = reading;
+            await Task.Delay(RequestPause.Aftermath, lab.Time, ct);
+        }
     }
 
     /// <summary>A refused connection leaves no trace, so the address accepts the first one. The fault counts from then.</summary>

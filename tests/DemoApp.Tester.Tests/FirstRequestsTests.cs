@@ -56,6 +56,15 @@ public sealed class FirstRequestsTests
     }
 
     [Fact]
+    public void Url_ThatHangsOnceItListens_IsNoLongerCalledRefused()
+    {
+        var requests = Create("starts");
+
+        Assert.Equal(("starts did not respond: starts.", false), (Poll(requests, 2, hasConnected: true), requests.IsHanging));
+        Assert.Equal(("starts did not respond.", true), (Poll(requests, 10, hasConnected: true), requests.IsHanging));
+    }
+
+    [Fact]
     public void Url_ThatKeepsRefusingTheRequest_StopsTheTestWithItsText()
     {
         var error = Assert.Throws<AppTestException>(() => Run(120, "400"));
@@ -90,9 +99,10 @@ public sealed class FirstRequestsTests
         return url switch
         {
             "hangs" => new TaskCompletionSource<RequestSample>().Task,
+            "starts" when log.Now.TotalSeconds > 1 => new TaskCompletionSource<RequestSample>().Task,
             "400" => Task.FromResult(ended with { Status = 400, ErrorText = "HTTP/2 only." }),
             _ when int.TryParse(url, out var status) => Task.FromResult(ended with { Status = status }),
-            _ => Task.FromResult(ended with { NetworkError = url, FailedToConnect = url is "refused" }),
+            _ => Task.FromResult(ended with { NetworkError = url, FailedToConnect = url is "refused" or "starts" }),
         };
     }
 }

@@ -1,4 +1,5 @@
 using DemoApp.Tester.Learning;
+using DemoApp.Tester.ReadBack;
 using DemoApp.Tester.Requests;
 using DemoApp.Tester.Verdicts;
 using DemoApp.Tester.Wire;
@@ -66,20 +67,21 @@ public sealed class ProbesTests
 
     /// <summary>One write of the watch leaves out the id of the request before it.</summary>
     [Theory]
-    [InlineData(0.02, "")]
-    [InlineData(0.3, "cart")]
-    public void Key_ThatLosesAnIdWhileHealthy_StillGrows_OnlyIfTheTwoRequestsOverlapped(double latency, string keys)
+    [InlineData(0.02, false)]
+    [InlineData(0.3, true)]
+    public void Key_ThatLosesAnIdWhileHealthy_StillKeepsIds_OnlyIfTheTwoRequestsOverlapped(double latency, bool keepsIds)
     {
-        var requests = CreateRequests(latency);
-        var contents = new KeyContents();
-        var exchanges = requests.ConvertAll(request =>
+        var (requests, log, cart) = (CreateRequests(latency), new PlacementLog(), new HashSet<long>());
+        foreach (var request in requests)
         {
-            long[] ids = [.. requests.Select(other => other.Number).Where(id => id <= request.Number && (id != 6 || request.Number == 6))];
+            cart.Add(request.Number);
+            cart.RemoveWhere(id => id == 6 && request.Number > 6);
             var write = Parse("SET cart", request.StartedAt, request.Number);
-            return contents.Apply(write with { Tokens = ids, KeyWrites = [new(KeyEffect.Replace, "cart", 1) { ValueTokens = ids }] });
-        });
+            log.Apply(write with { KeyWrites = [new(KeyEffect.Replace, "cart", "cart") { ValueTokens = [.. cart] }] });
+        }
+        var reading = Reading.Create(log.Read(default), new Dictionary<DatabaseKey, KeyContent> { [new(0, "cart")] = new(cart) });
 
-        Assert.Equal(keys, string.Join(' ', Learn("POST", requests, exchanges).GrowingKeys));
+        Assert.Equal([new(Url, "cart", keepsIds)], Retention.Learn(reading, requests, Ledger.Empty, default).Keys);
     }
 
     [Fact]

@@ -14,6 +14,8 @@ internal sealed record Baseline(IReadOnlyList<Expectation> Expectations, IReadOn
 
     public Ledger Ledger { get; init; } = Ledger.Empty;
 
+    public Retention Retention { get; init; } = Retention.None;
+
     /// <summary>The requests that were sent alone. Their jobs may still wait when a fault begins.</summary>
     public IReadOnlyList<RequestSample> ProbeRequests { get; init; } = [];
 
@@ -128,8 +130,19 @@ internal sealed record Baseline(IReadOnlyList<Expectation> Expectations, IReadOn
         return this with
         {
             Expectations = [.. isKept[true], .. renamed.Values],
-            Ledger = Ledger.Replace(write => isKept[false].Contains(write) ? renamed[Loosen(write)] : write),
+            Ledger = Ledger.Replace(Rename),
         };
+
+        Expectation Rename(Expectation write)
+        {
+            if (isKept[false].Contains(write))
+            {
+                return renamed[Loosen(write)];
+            }
+            // Among many key patterns, a write that every request makes may still be no expectation of its own.
+            var isOwed = Ledger.Entries.Any(entry => entry.Write == write && entry.IsFollowed);
+            return isOwed && exchanges is not [] && !exchanges.Any(write.Matches) ? new(Loosen(write), IsPrefix: true) : write;
+        }
 
         static Activity Loosen(Expectation expected) => expected.Activity with { Target = GetFirstWord(expected.Activity.Target) };
     }

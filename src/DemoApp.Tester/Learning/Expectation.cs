@@ -71,7 +71,7 @@ internal sealed record Expectation(Activity Activity, bool IsPrefix = false)
     {
         get
         {
-            var name = Kind == ActivityKind.Subscription ? Activity.Target : $"{Activity}";
+            var name = Kind == ActivityKind.Subscription ? Activity.ToName(Activity.Target) : $"{Activity}";
             return IsPrefix && Activity.Target != "" && Kind != ActivityKind.Tracking ? $"{name}*" : name;
         }
     }

@@ -52,9 +52,6 @@ internal sealed record Ledger(
 {
     public static readonly Ledger Empty = new([], [], []);
 
-    /// <summary>The patterns of the keys that gather several requests' ids, and to which the healthy writes only ever added.</summary>
-    public IReadOnlyList<string> GrowingKeys { get; init; } = [];
-
     /// <summary>Puts other expectations in place of those that it names.</summary>
     public Ledger Replace(Func<Expectation, Expectation> replace) => this with
     {

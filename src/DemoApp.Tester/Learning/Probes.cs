@@ -75,7 +75,7 @@ internal sealed class Probes
         }
         return baseline with
         {
-            Ledger = new(entries, excused, unfollowed) { GrowingKeys = [.. FindGrowingKeys(entries)] },
+            Ledger = new(entries, excused, unfollowed),
             ProbeRequests = [.. traces.Where(trace => trace.IsProbe).Select(trace => trace.Request)],
             Urls = [.. baseline.Urls.Select(url => url with { MayLoseTokens = HasOnlyExcusedTokens(url) })],
             UnreadPushes = [.. FindUnreadPushes(entries)],
@@ -181,22 +181,6 @@ internal sealed class Probes
             return BlindSpot.SharedPort;
         }
         return IsBackground(write) ? BlindSpot.Background : BlindSpot.Irregular;
-    }
-
-    private IEnumerable<string> FindGrowingKeys(List<LedgerEntry> entries)
-    {
-        var history = new KeyHistory(applied);
-        var shrinking = history.FindErasures().Where(erasure => erasure.Write.SentAt >= from && !IsRace(erasure))
-            .Select(erasure => erasure.Key.Pattern);
-        return entries.SelectMany(entry => entry.Trail?.Keys ?? []).Intersect(history.FindCollectingKeys()).Except(shrinking);
-    }
-
-    /// <summary>On a busy machine, two requests may write back the same old value. That does not show that ids are meant to go.</summary>
-    private bool IsRace(Erasure erasure)
-    {
-        var writers = traces.Select(trace => trace.Request).Where(request => erasure.Added.Contains(request.Number));
-        return writers.Any(writer => traces.Where(trace => erasure.Tokens.Contains(trace.Request.Number))
-            .All(erased => erased.Request.LastedUntil(writer.StartedAt)));
     }
 
     private bool HasOnlyExcusedTokens(UrlBaseline url)

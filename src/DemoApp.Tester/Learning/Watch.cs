@@ -1,3 +1,4 @@
+using DemoApp.Tester.ReadBack;
 using DemoApp.Tester.Requests;
 using DemoApp.Tester.Wire;
 
@@ -104,6 +105,12 @@ internal sealed class Watch(AppTestOptions options, TimeSpan servedAt, string se
     /// <exception cref="AppTestException">All probes of a URL have failed.</exception>
     public Baseline AddLedger(IReadOnlyList<Exchange> exchanges, IEnumerable<RequestSample> requests, List<RequestSample> probes) =>
         new Probes(options, Baseline, watchedFrom!.Value, [.. requests], probes, exchanges).Complete();
+
+    /// <summary>Learns which keys keep their ids.</summary>
+    /// <param name="learned">The result of <see cref="AddLedger"/>.</param>
+    /// <param name="healthy">A reading of all ids so far.</param>
+    public Baseline AddRetention(Baseline learned, IEnumerable<RequestSample> requests, Reading healthy) =>
+        learned with { Retention = Retention.Learn(healthy, [.. requests.Union(learned.ProbeRequests)], learned.Ledger, watchedFrom!.Value) };
 
     /// <returns>Why the requests must go on; null when the application has done the same for the length of <c>--learn</c>.</returns>
     private string? LearnSteadyWork(

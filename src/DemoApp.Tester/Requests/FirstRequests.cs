@@ -14,13 +14,19 @@ internal sealed class FirstRequests(IEnumerable<string> urls, Func<string, Task<
     /// <summary>A URL waits this long for the response of the one before it, which may set a cookie that it needs.</summary>
     private static readonly TimeSpan TurnTimeout = TimeSpan.FromSeconds(5);
 
+    /// <summary>A request that has waited for this long was not refused.</summary>
+    private static readonly TimeSpan HangTime = TimeSpan.FromSeconds(3);
+
     /// <summary>A service that refuses the request itself for this long is not still starting.</summary>
     private static readonly TimeSpan RefusalTimeout = TimeSpan.FromSeconds(5);
 
-    private readonly List<UrlState> states = [.. urls.Select(url => new UrlState(url))];
+    private readonly List<UrlState> states = [.. urls.Select(url => new UrlState(url, log))];
 
     /// <summary>The last response of each URL that has had one.</summary>
     public IEnumerable<RequestSample> Responses => states.Select(state => state.Last).OfType<RequestSample>();
+
+    /// <summary>Whether a request is still waiting for its response.</summary>
+    public bool IsHanging => states.Exists(state => state.IsHanging);
 
     /// <summary>Sends the requests that are due.</summary>
     /// <param name="hasConnected">Whether anything has connected to the test's Redis.</param>
@@ -49,7 +55,7 @@ internal sealed class FirstRequests(IEnumerable<string> urls, Func<string, Task<
         return first?.Problem;
     }
 
-    private sealed class UrlState(string url)
+    private sealed class UrlState(string url, WireLog log)
     {
         public string Url => url;
 
@@ -67,10 +73,14 @@ internal sealed class FirstRequests(IEnumerable<string> urls, Func<string, Task<
         /// <summary>Since when each response has refused the request's form; null if the last one did not.</summary>
         public TimeSpan? RefusedSince { get; private set; }
 
+        public bool IsHanging => Pending is { IsCompleted: false } && log.Now - SentAt >= HangTime;
+
+        /// <summary>A refused connection is out of date once a later request has waited for a while.</summary>
         public string? Problem => Last switch
         {
             null => $"{url} did not respond.",
             { Succeeded: true } => null,
+            { FailedToConnect: true } when IsHanging => $"{url} did not respond.",
             { Status: { } status, ErrorText: { } text } => $"{url} answers {status}: \"{text}\"",
             { Status: { } status } => $"{url} answers {status}.",
             _ => $"{url} did not respond: {Last.NetworkError}.",

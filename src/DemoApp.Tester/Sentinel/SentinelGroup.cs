@@ -34,6 +34,9 @@ internal sealed class SentinelGroup(
 
     public IRedisServer Server => nodes[masterIndex].Server;
 
+    /// <summary>The replica as of the last <see cref="HealAsync"/>, which a failover has since promoted.</summary>
+    public IRedisServer Replica => nodes[1 - masterIndex].Server;
+
     public IReadOnlyList<FaultProxy> Sentinels => [.. sentinels.Select(sentinel => sentinel.Proxy)];
 
     /// <summary>The master as of the last <see cref="HealAsync"/>, so that it stays the same throughout a scenario.</summary>

@@ -6,7 +6,7 @@ using DemoApp.Tester.Wire;
 
 namespace DemoApp.Tester.Servers;
 
-/// <summary>Asks a server what it is. AUTH, PING, INFO and COMMAND are the only commands that the test runs on a user's.</summary>
+/// <summary>Asks a server what it is. On a user's server, only <see cref="ReadBack.KeyReader"/> runs other commands.</summary>
 internal static partial class ServerProbe
 {
     public const string NoCluster =
@@ -32,13 +32,8 @@ internal static partial class ServerProbe
     /// <exception cref="AppTestException">It cannot be reached, or cannot be tested through a proxy.</exception>
     public static async Task<CommandFlags> InspectAsync(IRedisServer server, RedisUrl? url, TimeProvider time, CancellationToken ct)
     {
-        var login = url switch
-        {
-            { User: { } user, Password: { } password } => RespValue.EncodeCommand("AUTH", user, password),
-            { Password: { } password } => RespValue.EncodeCommand("AUTH", password),
-            _ => RespValue.EncodeCommand("PING"),
-        };
-        var replies = await AskAsync(server, [login, RespValue.EncodeCommand("INFO"), RespValue.EncodeCommand("COMMAND")], time, ct);
+        byte[][] commands = [EncodeLogin(url), RespValue.EncodeCommand("INFO"), RespValue.EncodeCommand("COMMAND")];
+        var replies = await AskAsync(server, commands, time, ct);
         if (replies[0].Error is { } error)
         {
             throw new AppTestException(
@@ -51,11 +46,19 @@ internal static partial class ServerProbe
         return new(replies[2]);
     }
 
+    /// <summary>Returns the first command of a connection to a user's server. It is a PING if the URL has no credentials.</summary>
+    public static byte[] EncodeLogin(RedisUrl? url) => url switch
+    {
+        { User: { } user, Password: { } password } => RespValue.EncodeCommand("AUTH", user, password),
+        { Password: { } password } => RespValue.EncodeCommand("AUTH", password),
+        _ => RespValue.EncodeCommand("PING"),
+    };
+
     /// <summary>Credentials in <c>--redis</c> prove nothing, because the server's default user may still need no password.</summary>
     /// <exception cref="AppTestException">It serves a client that has not signed in.</exception>
     public static async Task RequirePasswordAsync(IRedisServer server, TimeProvider time, CancellationToken ct)
     {
-        var replies = await SendAsync(server, [RespValue.EncodeCommand("PING")], time, ct);
+        var replies = await SendAsync(server, cluster: 0, [RespValue.EncodeCommand("PING")], time, ct);
         if (replies[0].Error?.StartsWith("NOAUTH", StringComparison.Ordinal) != true)
         {
             throw new AppTestException($"--listen would open {server.Name} to the network, but it serves clients without a password. "
@@ -76,26 +79,31 @@ internal static partial class ServerProbe
     }
 
     /// <summary>Sends the commands on a new connection, after the server's password if it has one.</summary>
-    public static async Task<RespValue[]> AskAsync(IRedisServer server, byte[][] commands, TimeProvider time, CancellationToken ct)
+    public static Task<RespValue[]> AskAsync(IRedisServer server, byte[][] commands, TimeProvider time, CancellationToken ct) =>
+        AskAsync(server, cluster: 0, commands, time, ct);
+
+    public static async Task<RespValue[]> AskAsync(
+        IRedisServer server, int cluster, byte[][] commands, TimeProvider time, CancellationToken ct)
     {
         if (server.Password is not { } password)
         {
-            return await SendAsync(server, commands, time, ct);
+            return await SendAsync(server, cluster, commands, time, ct);
         }
-        var replies = await SendAsync(server, [RespValue.EncodeCommand("AUTH", password), .. commands], time, ct);
+        var replies = await SendAsync(server, cluster, [RespValue.EncodeCommand("AUTH", password), .. commands], time, ct);
         return replies[0].Error is { } error ? throw new AppTestException(DescribeRefusal(server, error, password)) : replies[1..];
     }
 
     private static string DescribeRefusal(IRedisServer server, string error, string? password) =>
         $"Cannot use {server.Name}: {Passwords.HideInError(error, password).TrimEnd('.')}.";
 
-    private static async Task<RespValue[]> SendAsync(IRedisServer server, byte[][] commands, TimeProvider time, CancellationToken ct)
+    private static async Task<RespValue[]> SendAsync(
+        IRedisServer server, int cluster, byte[][] commands, TimeProvider time, CancellationToken ct)
     {
         using var deadline = new CancellationTokenSource(Timeout, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(ct, deadline.Token);
         try
         {
-            await using var stream = await server.ConnectAsync(0, either.Token);
+            await using var stream = await server.ConnectAsync(cluster, either.Token);
             await stream.WriteAsync(commands.SelectMany(command => command).ToArray(), either.Token);
             var replies = await RespValue.ReadAllAsync(stream, areRequests: false, either.Token)
                 .Take(commands.Length).Select(reply => reply.Value).ToArrayAsync(either.Token);

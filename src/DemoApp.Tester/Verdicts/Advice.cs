@@ -102,15 +102,6 @@ internal sealed class Advice(Observation seen)
         return seen.Scenario.StartsApplication ? Say("It must listen without waiting for its first connection to Redis.", advice) : advice;
     }
 
-    /// <param name="write">The name of the command that has erased the ids.</param>
-    public static string ForErasure(string write, IEnumerable<Erasure> erasures)
-    {
-        var needed = erasures.Any(erasure => erasure.IsTotal)
-            ? "When a read fails, the request must fail too. It must not take the key for empty, and write that back."
-            : "A write must not put back an old value, as overlapping requests and late retries do.";
-        return $"{needed}\nRPUSH, SADD and HSET add an item without a read. If these ids may be lost, add --ignore '{write}'.";
-    }
-
     public string ForReplica() => Say("The client must replace each connection that leads to a replica.", settings.ReadOnly);
 
     public string? ForLateReturn(Recovery late) => ForClient(late) ?? ForSkippedRedis();

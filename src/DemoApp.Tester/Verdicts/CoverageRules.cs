@@ -40,7 +40,10 @@ internal sealed class CoverageRules(RecoveryStatus status)
         var unfollowed = ledger.Unfollowed.Select(write => write.Write).ToList();
         var byToken = ledger.Entries.Where(entry => entry.Trail is not null).Select(entry => entry.Write).Except(unfollowed).ToList();
         var totals = status.Writes.Totals.Where(total => !unfollowed.Contains(total.Write)).ToList();
-        List<string> sentences = byToken is [] ? [] : [$"Checked by {{id}}: {Name(byToken)}."];
+        var byObstacle = byToken.ToLookup(FindObstacle);
+        List<string> sentences = byObstacle.Contains(null) ? [$"Checked by {{id}}: {Name(byObstacle[null])}."] : [];
+        sentences.AddRange(byObstacle.Where(writes => writes.Key is not null)
+            .Select(writes => $"The {{id}} arrived with {Name(writes)}, and the test could not read it back: {writes.Key}."));
         if (totals is not [])
         {
             var tolerance = totals.Max(total => total.FindTolerance(FindReturn(total.Write)));
@@ -50,6 +53,9 @@ internal sealed class CoverageRules(RecoveryStatus status)
         }
         return string.Join(' ', sentences);
     }
+
+    private string? FindObstacle(Expectation write) =>
+        seen.Reading.Findings.FirstOrDefault(finding => finding.Obstacle is not null && write.Matches(finding.Placement.Write))?.Obstacle;
 
     private string DescribeExcused()
     {

@@ -54,7 +54,7 @@ internal sealed class Judge(RecoveryStatus status)
     private IEnumerable<(string Problem, string? Advice)> FailedRequests =>
     [
         .. status.Writes.FindLost().Select(problem => (problem, (string?)null)),
-        .. status.Writes.Erasures.FindLost(),
+        .. new ReadBackRules(seen).FindLost(),
         .. Statuses.Values.Select(url => url.FindUnserved()).OfType<string>().Select(problem => (problem, Advice.ForUnserved())),
     ];
 
@@ -67,6 +67,7 @@ internal sealed class Judge(RecoveryStatus status)
         [
             .. Statuses.Values.Select(url => url.Describe()),
             .. status.Writes.FindRemarks(),
+            .. new ReadBackRules(seen).FindDoubts(),
             .. new GapRules(seen).Find([.. isExplained[true]]),
             .. DoubtfulReaders,
             .. DoubtfulPollers,

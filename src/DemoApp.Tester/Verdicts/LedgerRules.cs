@@ -20,9 +20,7 @@ internal sealed class LedgerRules
 
     public IReadOnlyList<TotalRules> Totals { get; }
 
-    public ErasureRules Erasures => field ??= new(seen);
-
-    public bool IsBalanced => urls.TrueForAll(url => url.IsBalanced) && Totals.All(total => total.IsBalanced) && Erasures.IsBalanced;
+    public bool IsBalanced => urls.TrueForAll(url => url.IsBalanced) && Totals.All(total => total.IsBalanced);
 
     /// <summary>Whether only the latest requests leave a total open. Their writes can hide a small loss, so they must pause.</summary>
     public bool NeedsPause =>

@@ -1,6 +1,7 @@
 using DemoApp.Tester.Clients;
 using DemoApp.Tester.Learning;
 using DemoApp.Tester.Proxy;
+using DemoApp.Tester.ReadBack;
 using DemoApp.Tester.Requests;
 using DemoApp.Tester.Sentinel;
 using DemoApp.Tester.Wire;
@@ -52,6 +53,9 @@ internal sealed record Observation(
 
     /// <summary>When the requests were paused, so that the application could show its own work; null if they were not.</summary>
     public TimeSpan? PausedAt { get; init; }
+
+    /// <summary>What the serving master had of the <see cref="OwedIds"/> at the scenario's end.</summary>
+    public Reading Reading { get; init; } = Reading.None;
 
     /// <summary>When the test itself did not run. Only <see cref="StallRules"/> takes that into account.</summary>
     public Stalls Stalls { get; init; } = Stalls.None;

@@ -78,16 +78,20 @@ internal sealed class TokenRules(Observation seen, UrlBaseline url, TimeSpan jud
 
     /// <summary>An id has arrived if any command has stored it under a usual key of the write.</summary>
     private int CountMissing(LedgerEntry entry) =>
-        CountMissing([.. FindTokens(entry.Write), .. entry.Trail!.Keys.SelectMany(key => FindStored(seen.Exchanges, key))]);
+        CountMissing([.. FindTokens(entry.Write), .. entry.Trail!.Keys.SelectMany(key => FindStored(seen.Exchanges, entry, key))]);
 
-    private static IEnumerable<long> FindStored(IEnumerable<Exchange> exchanges, string key) => exchanges
+    private static IEnumerable<long> FindStored(IEnumerable<Exchange> exchanges, LedgerEntry entry, string key) => exchanges
         .Where(exchange => exchange.WasApplied).SelectMany(exchange => exchange.KeyWrites)
-        .Where(write => write.Pattern == key).SelectMany(write => write.Stored);
+        .Where(write => write.Pattern == key || IsRenamed(entry.Write, key, write.Pattern)).SelectMany(write => write.Stored);
+
+    /// <summary>Whether a new process uses that pattern in place of the key, as it does for a new session.</summary>
+    private static bool IsRenamed(Expectation write, string key, string pattern) => write is { IsPrefix: true, Activity.Target: var start }
+        && key.StartsWith(start, StringComparison.Ordinal) && pattern.StartsWith(start, StringComparison.Ordinal);
 
     /// <summary>Returns each id as often as other commands have stored it under all usual keys of the write.</summary>
-    private IEnumerable<long> FindReplayed(TokenTrail trail)
+    private IEnumerable<long> FindReplayed(LedgerEntry entry)
     {
-        var byKey = trail.Keys.Select(key => FindStored(Replays, key).ToLookup(token => token)).ToList();
+        var byKey = entry.Trail!.Keys.Select(key => FindStored(Replays, entry, key).ToLookup(token => token)).ToList();
         var tokens = byKey.SelectMany(stored => stored.Select(ofToken => ofToken.Key)).Distinct();
         return tokens.SelectMany(token => Enumerable.Repeat(token, byKey.Min(stored => stored[token].Count())));
     }
@@ -98,7 +102,7 @@ internal sealed class TokenRules(Observation seen, UrlBaseline url, TimeSpan jud
     /// <summary>Returns the accepted requests whose id is in fewer such writes than it was before the fault.</summary>
     private IEnumerable<RequestSample> FindIncomplete(LedgerEntry entry)
     {
-        var counts = FindTokens(entry.Write).Concat(FindReplayed(entry.Trail!)).CountBy(token => token).ToDictionary();
+        var counts = FindTokens(entry.Write).Concat(FindReplayed(entry)).CountBy(token => token).ToDictionary();
         var backlog = entry.Trail is { FollowsJob: true, IsSurelyOwn: false } ? FindBacklog() : [];
         return Accepted.Concat(backlog).Where(request => counts.GetValueOrDefault(request.Number) < entry.Trail!.Count);
     }

@@ -23,6 +23,7 @@ internal sealed class Conversation(WireLog log, int cluster, int node = 0, int w
     private readonly Queue<PendingRequest> pending = new();
     private readonly List<PendingRequest> queued = [];
     private readonly Dictionary<(string Command, string Channel), long> subscriptions = [];
+    private int database;
     private int? missingConfirmations;
     private long? tracking;
     private bool isResp3, areRepliesOff, skipsReply, isClosed, fetchesJobs;
@@ -61,8 +62,10 @@ internal sealed class Conversation(WireLog log, int cluster, int node = 0, int w
             }
             var (activity, blocksFor) = command.Classify(mayBlock: !IsInTransaction);
             IsInTransaction = command.Name is "MULTI" || (IsInTransaction && command.Name is not ("EXEC" or "DISCARD" or "RESET"));
+            database = command.Name is "SELECT" or "RESET" ? (int)command.Number(1) : database;
             var exchange = Create(activity) with
             {
+                Database = database,
                 IsForwarded = handling.IsForwarded,
                 IsWrite = handling.IsWrite,
                 IsSetIfAbsent = command.IsSetIfAbsent,

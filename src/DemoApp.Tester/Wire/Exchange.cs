@@ -10,6 +10,9 @@ internal sealed record Exchange(Activity Activity, int Cluster, int Connection, 
     /// <summary>With Sentinel, the index of the server that it went to, or <see cref="SentinelNode"/>. All are in cluster 0.</summary>
     public int Node { get; init; }
 
+    /// <summary>The number of the database that its connection had selected.</summary>
+    public int Database { get; init; }
+
     /// <summary>It is false if the proxy was silent, so that the server never got the command.</summary>
     public bool IsForwarded { get; init; } = true;
 

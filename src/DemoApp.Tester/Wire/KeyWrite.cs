@@ -3,14 +3,11 @@ namespace DemoApp.Tester.Wire;
 /// <summary>What a write does to the content of a key.</summary>
 internal enum KeyEffect
 {
-    /// <summary>It stores something beside what is there, as RPUSH does.</summary>
+    /// <summary>It stores something, and is not known to remove anything, as with RPUSH or a script.</summary>
     Add,
 
     /// <summary>It stores a value in place of the key's, or of one field's.</summary>
     Replace,
-
-    /// <summary>It may store something, and the wire does not show what it leaves, as with a script.</summary>
-    Rewrite,
 
     Delete,
 
@@ -23,8 +20,8 @@ internal enum KeyEffect
 
 /// <summary>What a command does to one key, or to one field of it.</summary>
 /// <param name="Pattern">The key, with <c>*</c> in place of each id.</param>
-/// <param name="KeyHash">Tells apart the keys that have the same pattern.</param>
-internal sealed record KeyWrite(KeyEffect Effect, string Pattern, int KeyHash)
+/// <param name="Name">See <see cref="DatabaseKey.Name"/>.</param>
+internal sealed record KeyWrite(KeyEffect Effect, string Pattern, string Name)
 {
     /// <summary>Tells apart the fields of a hash, or the paths of a JSON document; null for the whole key.</summary>
     public int? FieldHash { get; init; }
@@ -38,20 +35,14 @@ internal sealed record KeyWrite(KeyEffect Effect, string Pattern, int KeyHash)
     /// <summary>It is null if the key keeps its expiry, and <see cref="TimeSpan.MaxValue"/> if it then has none.</summary>
     public TimeSpan? TimeToLive { get; init; }
 
-    /// <summary>The tokens that the key was known to hold before, the oldest first. <see cref="KeyContents"/> sets it.</summary>
-    public IReadOnlyList<long> Before { get; init; } = [];
+    /// <summary>The name of the key whose content it gets with its expiry, as with RENAME; null if the content is in the command.</summary>
+    public string? Source { get; init; }
 
-    /// <summary>Those of <see cref="Before"/> that the key no longer holds.</summary>
-    public IReadOnlyList<long> Erased { get; init; } = [];
+    /// <summary>The older tokens that it only writes back, beside a new one. <see cref="KeyHistory"/> sets it.</summary>
+    public IReadOnlyList<long> WrittenBack { get; init; } = [];
 
-    public bool Stores => Effect is KeyEffect.Add or KeyEffect.Replace or KeyEffect.Rewrite;
+    public bool Stores => Effect is KeyEffect.Add or KeyEffect.Replace;
 
     /// <summary>The tokens that have arrived under this key with it.</summary>
     public IEnumerable<long> Stored => Stores ? KeyTokens.Union(ValueTokens) : [];
-
-    /// <summary>Whether it brings a new token, and leaves an older one in the key.</summary>
-    public bool Collects => Erased.Count < Before.Count && ValueTokens.Except(Before).Any();
-
-    /// <summary>The older tokens that it only writes back, beside a new one.</summary>
-    public IEnumerable<long> WrittenBack => Effect == KeyEffect.Replace && Collects ? ValueTokens.Intersect(Before) : [];
 }

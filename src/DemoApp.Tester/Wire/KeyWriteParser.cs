@@ -1,3 +1,5 @@
+using System.Text;
+
 namespace DemoApp.Tester.Wire;
 
 /// <summary>Reads from the arguments of a write what it does to each of its keys.</summary>
@@ -7,6 +9,9 @@ internal sealed class KeyWriteParser(RedisCommand command, DateTimeOffset now)
     private static readonly TimeSpan Never = TimeSpan.MaxValue;
 
     private int Count => command.Words.Count;
+
+    /// <summary>Whether XADD has a limit. Only two other options can precede it.</summary>
+    private bool Trims => Enumerable.Range(2, 3).Any(index => command[index].ToUpperInvariant() is "MAXLEN" or "MINID");
 
     /// <param name="mayStore">What the server's flags say of the command or its script, which also covers modules.</param>
     public KeyWrite[] Parse(bool mayStore) => command.Name switch
@@ -28,11 +33,14 @@ internal sealed class KeyWriteParser(RedisCommand command, DateTimeOffset now)
         "PEXPIREAT" => [Expire(ReadExpiry("PXAT", 2))],
         "PERSIST" => [Expire(Never)],
         "GETEX" => [Expire(FindExpiry(from: 2, otherwise: null))],
-        "RENAME" or "RENAMENX" or "SMOVE" => [Create(KeyEffect.Take, 1), Store(KeyEffect.Rewrite, 2, from: 3)],
-        "COPY" => [Store(KeyEffect.Rewrite, 2, from: 3)],
-        "EVAL" or "EVALSHA" or "FCALL" => RunScript(mayStore ? KeyEffect.Rewrite : KeyEffect.Take),
-        // These give a field an expiry of its own, or put a value in place of one that the wire does not show.
-        "HSETEX" or "LSET" or "SETRANGE" or "RESTORE" => [Store(KeyEffect.Rewrite, 1, from: 2)],
+        "RENAME" or "RENAMENX" => Rename(),
+        "SMOVE" => [Create(KeyEffect.Take, 1), Store(KeyEffect.Add, 2, from: 3)],
+        "COPY" => [Create(KeyEffect.Replace, 2) with { Source = Create(KeyEffect.Take, 1).Name }],
+        "EVAL" or "EVALSHA" or "FCALL" => RunScript(mayStore ? KeyEffect.Add : KeyEffect.Take),
+        // A field with an expiry of its own may go at any time, as may the entries of a stream that XADD trims.
+        "HEXPIRE" or "HPEXPIRE" or "HEXPIREAT" or "HPEXPIREAT" or "HGETEX" => [Create(KeyEffect.Take, 1)],
+        "HSETEX" => [Store(KeyEffect.Add, 1, from: 2), Create(KeyEffect.Take, 1)],
+        "XADD" when Trims => [Store(KeyEffect.Add, 1, from: 2), Create(KeyEffect.Take, 1)],
         _ when mayStore && command.FindQueues(isScriptThatPops: false) is [] => [Store(KeyEffect.Add, 1, from: 2)],
         _ => [.. command.FindSources().Select(key => Create(KeyEffect.Take, key))],
     };
@@ -59,7 +67,7 @@ internal sealed class KeyWriteParser(RedisCommand command, DateTimeOffset now)
         Enumerable.Range(0, Math.Max(0, until - from) / 2).Select(pair => from + (2 * pair));
 
     private static KeyWrite Create(KeyEffect effect, RespValue key) =>
-        new(effect, Activity.ToPattern(key.Text), RedisCommand.Hash(key)) { KeyTokens = RequestToken.Find(key) };
+        new(effect, Activity.ToPattern(key.Text), Encoding.Latin1.GetString(key.Bytes)) { KeyTokens = RequestToken.Find(key) };
 
     private KeyWrite Create(KeyEffect effect, int key) => Create(effect, GetWord(key));
 
@@ -75,6 +83,12 @@ internal sealed class KeyWriteParser(RedisCommand command, DateTimeOffset now)
     private KeyWrite SetPath(int key) => command[key + 1] is "$" or "." ? Set(key, key + 2, timeToLive: null) : SetField(key, key + 1);
 
     private KeyWrite Expire(TimeSpan? timeToLive) => Create(KeyEffect.Expire, 1) with { TimeToLive = timeToLive };
+
+    private KeyWrite[] Rename()
+    {
+        var source = Create(KeyEffect.Take, 1);
+        return [Create(KeyEffect.Replace, 2) with { Source = source.Name }, source];
+    }
 
     private KeyWrite[] SetWithExpiry()
     {

@@ -19,11 +19,12 @@ internal sealed class WireLog(TimeProvider time)
     private readonly Dictionary<long, Exchange> open = [];
     private readonly List<Exchange> ended = [];
     private readonly Dictionary<(Activity, int Connection, string? Error, bool IsEmpty), int> latest = [];
-    private readonly KeyContents contents = new();
     private long lastId;
     private int lastConnection;
 
     public TimeSpan Now => time.GetElapsedTime(startedAt);
+
+    public PlacementLog Placements { get; } = new();
 
     /// <summary>The first name that a client reported with CLIENT SETINFO.</summary>
     public string? Library { get; set; }
@@ -63,9 +64,8 @@ internal sealed class WireLog(TimeProvider time)
             {
                 return;
             }
-            exchange = contents.Apply(exchange);
-            var hasErased = exchange.KeyWrites.Any(write => write.Erased is not []);
-            if (!hasErased && exchange is { RepliedAt: not null, Activity.IsLasting: false, Tokens: [], Taken: [] })
+            exchange = Placements.Apply(exchange);
+            if (exchange is { RepliedAt: not null, Activity.IsLasting: false, Tokens: [], Taken: [] })
             {
                 var key = (exchange.Activity, exchange.Connection, exchange.Error, exchange.IsEmpty);
                 if (latest.TryGetValue(key, out var index) && exchange.EndedAt - ended[index].SentAt < Resolution)

@@ -14,6 +14,12 @@ internal sealed record GeneratedService(int Seed, bool HasId, params ServicePage
 
     public string Scenario { get; init; } = "outage";
 
+    /// <summary>The scenarios after the first. Each gets a new process.</summary>
+    public IReadOnlyList<string> LaterScenarios { get; init; } = [];
+
+    /// <summary>Whether the keys of its carts and of its latest id have a random part, which is new in each process.</summary>
+    public bool HasSessions { get; init; }
+
     public bool IsGet { get; init; }
 
     /// <summary>Whether the worker is started with <c>--worker</c>, and so has a port of its own.</summary>
@@ -47,6 +53,8 @@ internal sealed record GeneratedService(int Seed, bool HasId, params ServicePage
         return new(seed, hasId, pages)
         {
             Scenario = Pick("outage", "node-failure"),
+            LaterScenarios = Pick<string[]>([], ["outage"], ["node-failure"]),
+            HasSessions = Toss(),
             IsGet = isGet,
             IsDeclared = Toss(),
             JobTime = Pick(0.001, 0.02, 0.15, 0.3),
@@ -77,7 +85,7 @@ internal sealed record GeneratedService(int Seed, bool HasId, params ServicePage
             // Some pages share a key with the first.
             var suffix = (char)('a' + (random.Next(3) == 0 ? 0 : page));
             var kind = wanted ?? Pick(Enum.GetValues<StepKind>());
-            var step = new ServiceStep(kind, GetKey(kind, suffix), OnError.Drop);
+            var step = new ServiceStep(kind, GetKey(kind, suffix), kind == StepKind.Latest ? OnError.Outbox : OnError.Drop);
             if (step.IsCache)
             {
                 return isGet ? step : CreateStep(page);
@@ -109,6 +117,10 @@ internal sealed record GeneratedService(int Seed, bool HasId, params ServicePage
             {
                 return cartLimit is not null ? sound : Pick(sound, Replay.FromEmpty, Replay.FromEmpty, Replay.FromStale);
             }
+            if (kind == StepKind.Numbered && !isCareful)
+            {
+                return Pick(sound, Replay.Renumbered, Replay.Renumbered);
+            }
             return isCareful ? sound : Pick(sound, sound, Replay.OtherKey, Replay.Expire, Replay.Delete);
         }
 
@@ -119,7 +131,7 @@ internal sealed record GeneratedService(int Seed, bool HasId, params ServicePage
 
     public AppTestOptions GetOptions() => new(["app"])
     {
-        Scenarios = [Tester.Scenario.All.Single(known => known.Name == Scenario)],
+        Scenarios = [.. LaterScenarios.Prepend(Scenario).Select(name => Tester.Scenario.All.Single(known => known.Name == name))],
         Workers = HasWorker && IsDeclared ? ["worker"] : [],
         Ignored = Ignored,
         IsVerbose = true,
@@ -133,7 +145,8 @@ internal sealed record GeneratedService(int Seed, bool HasId, params ServicePage
     };
 
     public override string ToString() =>
-        $"seed {Seed}, {Scenario}, id: {HasId}, GET: {IsGet}, declared: {IsDeclared}, job: {JobTime} s, batch: {BatchTime} s, "
+        $"seed {Seed}, {string.Join(',', LaterScenarios.Prepend(Scenario))}, id: {HasId}, GET: {IsGet}, declared: {IsDeclared}, "
+        + $"job: {JobTime} s, batch: {BatchTime} s, sessions: {HasSessions}, "
         + $"gauge: {Gauge}, carts: {CartLimit} items, {CartLifetime} s, {string.Join(" | ", Pages.AsEnumerable())}";
 
     private static bool Queues(ServicePage page) => page.Steps.Any(step => step.Key == Queue);
@@ -144,6 +157,8 @@ internal sealed record GeneratedService(int Seed, bool HasId, params ServicePage
         StepKind.Expire => "session:*",
         StepKind.Cache or StepKind.SlidingCache or StepKind.TaggedCache => $"page-{suffix}:*",
         StepKind.Record or StepKind.Claim => $"order-{suffix}:*",
+        StepKind.Numbered => $"invoice-{suffix}:*",
+        StepKind.Latest => $"latest-{suffix}",
         StepKind.Rotate => $"token-{suffix}:*",
         StepKind.Member => $"ids-{suffix}",
         StepKind.Cart => $"cart-{suffix}",

@@ -14,7 +14,8 @@ public sealed class GeneratedServiceTests
     {
         var count = Seeds.Count(few: 300, many: 1500, "SERVICES");
 
-        var runs = Enumerable.Range(0, count).Select(seed => Run(GeneratedService.Create(seed))).ToList();
+        var runs = Enumerable.Range(0, count).Select(GeneratedService.Create)
+            .SelectMany(service => SimulatedTest.RunAll(service).Select(run => Assess(service, run.App, run.Result))).ToList();
 
         foreach (var (kind, total) in runs.CountBy(run => run.Kind).OrderBy(kind => kind.Key, StringComparer.Ordinal))
         {
@@ -22,15 +23,14 @@ public sealed class GeneratedServiceTests
         }
         var wrong = runs.FindAll(run => !run.IsRight).ConvertAll(run => run.Text);
         Assert.True(wrong is [], $"{wrong.Count} are wrong:\n{string.Join('\n', wrong.Take(14))}");
-        Assert.InRange(runs.Count(run => run.Kind.StartsWith("lossy", StringComparison.Ordinal)), count / 10, count / 2);
+        Assert.InRange(runs.Count(run => run.Kind.StartsWith("lossy", StringComparison.Ordinal)), runs.Count / 10, runs.Count / 2);
     }
 
-    private static (string Kind, bool IsRight, string Text) Run(GeneratedService service)
+    private static (string Kind, bool IsRight, string Text) Assess(GeneratedService service, SimulatedService app, ScenarioResult result)
     {
-        var app = new SimulatedService(service);
-        var result = SimulatedTest.Run(app);
         var (passes, lost) = (result.Verdict == Verdict.Passed, app.Lost);
-        var text = string.Join("\n  ", [$"{service}", $"{result.Verdict}, lost {lost.Count}", .. result.Failures, .. result.Remarks]);
+        var outcome = $"{result.Scenario.Name}: {result.Verdict}, lost {lost.Count}";
+        var text = string.Join("\n  ", [$"{service}", outcome, .. result.Failures, .. result.Remarks]);
         if (lost is [])
         {
             return ($"sound, {result.Verdict}", passes, text);

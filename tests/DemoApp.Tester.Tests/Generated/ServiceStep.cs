@@ -9,6 +9,9 @@ internal enum StepKind
     ScriptLock,
     Expire,
 
+    /// <summary>SET of one key to the id, so that the ids replace each other.</summary>
+    Latest,
+
     /// <summary>A GET that misses, and then SETEX.</summary>
     Cache,
 
@@ -18,6 +21,9 @@ internal enum StepKind
     /// <summary>A cache that also adds each key to a set.</summary>
     TaggedCache,
     Record,
+
+    /// <summary>SET of the id under a key that has the service's next number.</summary>
+    Numbered,
 
     /// <summary>SET NX, and then a script that could delete the key, and updates it.</summary>
     Claim,
@@ -70,6 +76,9 @@ internal enum Replay
 
     /// <summary>The cart as it was before the fault, with the new item.</summary>
     FromStale,
+
+    /// <summary>The same command, after which the service numbers its keys from 1 again.</summary>
+    Renumbered,
 }
 
 internal enum Sender

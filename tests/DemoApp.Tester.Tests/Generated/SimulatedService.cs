@@ -1,4 +1,5 @@
 using DemoApp.Tester.Proxy;
+using DemoApp.Tester.ReadBack;
 using DemoApp.Tester.Requests;
 using DemoApp.Tester.Wire;
 using Steps = System.Collections.Generic.IEnumerable<System.TimeSpan>;
@@ -26,10 +27,21 @@ internal sealed class SimulatedService : Simulation
     private readonly HashSet<long> accepted = [];
     private readonly Dictionary<string, SimulatedCart> carts = [];
 
-    public SimulatedService(GeneratedService service)
-        : base(service.GetOptions())
+    /// <summary>What Redis really holds. The rules never see it, except through a read-back.</summary>
+    private readonly Dictionary<string, (HashSet<long> Tokens, TimeSpan? ExpiresAt)> keys = [];
+
+    /// <summary>Each numbered record that Redis has stored, with its key.</summary>
+    private readonly List<(ServiceCall Call, string Key)> numbered = [];
+
+    private readonly Dictionary<string, int> counters = [];
+    private readonly string session;
+
+    /// <param name="previous">The process that this one follows after a restart.</param>
+    public SimulatedService(GeneratedService service, SimulatedService? previous = null)
+        : base(service.GetOptions(), previous)
     {
-        (this.service, random) = (service, new(service.Seed));
+        (this.service, random) = (service, previous?.random ?? new(service.Seed));
+        session = service.HasSessions ? $":{random.GetString("abcdefgHIJKLMN-_", 12)}" : "";
         Start(SendRequests());
         Start(service.HasWorker ? Work() : []);
         Start(service.Gauge is null ? [] : ReadGauge(service.Gauge));
@@ -39,9 +51,15 @@ internal sealed class SimulatedService : Simulation
     /// <summary>Each write that a successful response has promised, and that was dropped or overwritten.</summary>
     public List<ServiceCall> Lost =>
     [
-        .. dropped.Concat(carts.Values.SelectMany(cart => cart.Lost))
+        .. dropped.Concat(carts.Values.SelectMany(cart => cart.Lost)).Concat(Overwritten)
             .Where(call => call.Step.IsPromised && !IsRead(call.Command) && accepted.Contains(call.Request.Number)),
     ];
+
+    /// <summary>Why no key can be read back, if that is so.</summary>
+    public string? Obstacle { get; init; }
+
+    private IEnumerable<ServiceCall> Overwritten => numbered
+        .Where(record => !record.Call.Command.Tokens.All(keys[record.Key].Tokens.Contains)).Select(record => record.Call);
 
     private int WorkerNumber => service.IsDeclared ? 1 : 0;
 
@@ -70,6 +88,17 @@ internal sealed class SimulatedService : Simulation
         Start(Send(GetCalls(request, Sender.Task)));
     }
 
+    protected override KeyContent Read(DatabaseKey key)
+    {
+        if (Obstacle is not null)
+        {
+            return KeyContent.Unread(Obstacle);
+        }
+        return new(keys.TryGetValue(key.Name, out var found) && !(found.ExpiresAt <= Now) ? found.Tokens : []);
+    }
+
+    private static string GetName(Exchange command) => $"{command.Activity.Target} {command.KeyHash}";
+
     private static bool IsRead(Exchange command) => command.Activity.Command is "GET" or "SCARD";
 
     private static string[] GetCommands(StepKind kind) => kind switch
@@ -79,7 +108,7 @@ internal sealed class SimulatedService : Simulation
         StepKind.Cache => ["GET", "SETEX"],
         StepKind.SlidingCache => ["GETEX", "SETEX"],
         StepKind.TaggedCache => ["GET", "SETEX", "ZADD"],
-        StepKind.Record or StepKind.Cart => ["SET"],
+        StepKind.Record or StepKind.Numbered or StepKind.Latest or StepKind.Cart => ["SET"],
         StepKind.Claim => [SetIfAbsent, Update],
         StepKind.Rotate => [SetIfAbsent, "UNLINK"],
         StepKind.Member => ["SADD"],
@@ -96,7 +125,7 @@ internal sealed class SimulatedService : Simulation
         _ => "script replay",
     };
 
-    /// <summary>The id is in a key's name if that has a pattern, and otherwise in what the command stores.</summary>
+    /// <summary>The id is in a key's name if that has a pattern and is not numbered, and otherwise in what the command stores.</summary>
     private static KeyWrite[] GetKeyWrites(Exchange command)
     {
         var effect = command.Activity.Command switch
@@ -105,11 +134,10 @@ internal sealed class SimulatedService : Simulation
             "DEL" or "UNLINK" => KeyEffect.Delete,
             "EXPIRE" or "GETEX" => KeyEffect.Expire,
             Release or "SREM" => KeyEffect.Take,
-            _ when command.IsScript => KeyEffect.Rewrite,
             _ => KeyEffect.Add,
         };
-        var write = new KeyWrite(effect, command.Activity.Target, command.KeyHash);
-        var isInName = write.Pattern.EndsWith('*') || !write.Stores;
+        var write = new KeyWrite(effect, command.Activity.Target, GetName(command));
+        var isInName = (write.Pattern.EndsWith('*') && !write.Pattern.Contains("invoice", StringComparison.Ordinal)) || !write.Stores;
         write = isInName ? write with { KeyTokens = command.Tokens } : write with { ValueTokens = command.Tokens };
         return command.IsWrite ? [write] : [];
     }
@@ -136,8 +164,13 @@ internal sealed class SimulatedService : Simulation
     private ServiceCall Create(RequestSample request, ServiceStep step, string name)
     {
         var key = name is "ZADD" ? "tags" : step.Key;
+        key += step.Kind is StepKind.Cart or StepKind.Latest ? session : "";
         var activity = new Activity(ActivityKind.Command, name, key) { Worker = step.Sender == Sender.Worker ? WorkerNumber : 0 };
-        var number = name is "UNLINK" ? -request.Number : request.Number;
+        var number = name is "UNLINK" ? request.Number + 1_000_000 : request.Number;
+        if (step.Kind == StepKind.Numbered && name is "SET")
+        {
+            number = counters[key] = counters.GetValueOrDefault(key) + 1;
+        }
         return new(request, step, new(activity, 0, 0, Now)
         {
             IsWrite = name is not ("GET" or "PUBLISH"),
@@ -204,8 +237,15 @@ internal sealed class SimulatedService : Simulation
             Replay.Delete => DropFor(activity with { Command = activity.Target.EndsWith('*') ? "DEL" : "SREM" }),
             Replay.FromEmpty => replay with { KnownItems = [] },
             Replay.FromStale => replay with { KnownItems = GetCart(call).Read(Now) },
+            Replay.Renumbered => Renumber(),
             _ => replay,
         };
+
+        ServiceCall Renumber()
+        {
+            counters.Remove(activity.Target);
+            return replay;
+        }
 
         ServiceCall DropFor(Activity other)
         {
@@ -258,6 +298,7 @@ internal sealed class SimulatedService : Simulation
     private Steps Work()
     {
         var fetch = new Activity(ActivityKind.BlockingRead, "BLPOP", GeneratedService.Queue) { Worker = WorkerNumber };
+        var queue = GetName(new(fetch, 0, 0, default) { KeyHash = HashCode.Combine(fetch.Target, 0L) });
         while (true)
         {
             yield return Mode == ProxyMode.Serving ? Jitter() : Seconds(0.2);
@@ -271,7 +312,7 @@ internal sealed class SimulatedService : Simulation
                 IsWrite = true,
                 Queues = [fetch.Target],
                 BlocksFor = Seconds(1),
-                KeyWrites = [new(KeyEffect.Take, fetch.Target, HashCode.Combine(fetch.Target, 0L))],
+                KeyWrites = [new(KeyEffect.Take, fetch.Target, queue)],
             });
             while (jobs.Count == 0 && Mode == ProxyMode.Serving && Now < timeoutAt)
             {
@@ -284,6 +325,7 @@ internal sealed class SimulatedService : Simulation
             }
             jobs.TryDequeue(out var job);
             long[] taken = job is not null && service.HasId ? [job.Number] : [];
+            keys.GetValueOrDefault(queue).Tokens?.ExceptWith(taken);
             Log.End(id, sent => sent with { RepliedAt = Now, IsEmpty = job is null, Taken = taken });
             foreach (var sleep in job is null ? [] : Send(GetCalls(job, Sender.Worker)).Prepend(Seconds(service.JobTime)))
             {
@@ -307,6 +349,8 @@ internal sealed class SimulatedService : Simulation
         {
             jobs.Enqueue(push.Request);
         }
+        numbered.AddRange(calls.Where(call => call is { Step.Kind: StepKind.Numbered, Command.Activity.Command: "SET" or "MSET" })
+            .Select(call => (call, GetName(call.Command))));
         return true;
     }
 
@@ -335,7 +379,21 @@ internal sealed class SimulatedService : Simulation
             return false;
         }
         command = command with { KeyWrites = [.. GetKeyWrites(command).Select(write => write with { TimeToLive = timeToLive })] };
+        Store(command, Now + timeToLive);
         Log.End(Log.Begin(command with { Connection = Log.NextConnection(), SentAt = Now }), sent => sent with { RepliedAt = Now });
         return true;
+    }
+
+    private void Store(Exchange command, TimeSpan? expiresAt)
+    {
+        var (name, old) = (GetName(command), keys.GetValueOrDefault(GetName(command)).Tokens ?? []);
+        keys[name] = command.Activity.Command switch
+        {
+            "GET" or "SCARD" or "PUBLISH" or "EXPIRE" or "GETEX" => (old, keys.GetValueOrDefault(name).ExpiresAt),
+            "SET" or "SETEX" or "MSET" or SetIfAbsent or "MSETNX" => ([.. command.Tokens], expiresAt),
+            "DEL" or "UNLINK" or Release => ([], null),
+            "SREM" => ([.. old.Except(command.Tokens)], null),
+            _ => ([.. old, .. command.Tokens], null),
+        };
     }
 }

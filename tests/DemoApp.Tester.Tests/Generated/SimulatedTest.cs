@@ -1,5 +1,6 @@
 using DemoApp.Tester.Learning;
 using DemoApp.Tester.Proxy;
+using DemoApp.Tester.ReadBack;
 using DemoApp.Tester.Verdicts;
 
 namespace DemoApp.Tester.Tests.Generated;
@@ -16,6 +17,21 @@ internal static class SimulatedTest
     {
         var options = generated.GetOptions(["app"], port: 80);
         return Run(new SimulatedApp(generated, options with { Requests = options.Requests with { Method = new(method) } }));
+    }
+
+    /// <summary>Plays each scenario of the service with a new process on an empty Redis.</summary>
+    public static IEnumerable<(SimulatedService App, ScenarioResult Result)> RunAll(GeneratedService service)
+    {
+        var app = new SimulatedService(service);
+        var first = Run(app);
+        yield return (app, first);
+        foreach (var scenario in app.Options.Scenarios.Skip(1))
+        {
+            app = new(service, app);
+            // The real test waits until the new process does all that the first did.
+            app.Advance(app.Options.Learn);
+            yield return (app, Play(app, scenario, first.Seen!.Baseline.ForNewProcess(app.Log.Read(default))));
+        }
     }
 
     public static ScenarioResult Run(Simulation app)
@@ -49,9 +65,16 @@ internal static class SimulatedTest
         {
             DeclaredWorkers = [.. GetWorkers().Measure(default)],
         };
+        return Play(app, options.Scenarios[0], watch.AddRetention(baseline, app.Requests, app.ReadBack(placements => placements)));
+
+        WorkerStartup GetWorkers() => new(options, app.Log.Read(default), app.WorkerExits, default);
+    }
+
+    private static ScenarioResult Play(Simulation app, Scenario scenario, Baseline baseline)
+    {
         app.ArePaused = false;
         app.Advance(ScenarioRunner.RunUp + baseline.Latency);
-        var (scenario, beganAt) = (options.Scenarios[0], app.Now);
+        var (options, beganAt) = (app.Options, app.Now);
         foreach (var (mode, duration) in scenario.Steps(options))
         {
             app.SetMode(mode);
@@ -67,13 +90,12 @@ internal static class SimulatedTest
             WorkerExits = app.WorkerExits,
             Failover = scenario.FailsOver ? new(0, beganAt, beganAt, beganAt) : null,
         });
-
-        WorkerStartup GetWorkers() => new(options, app.Log.Read(default), app.WorkerExits, default);
     }
 
     private static ScenarioResult Observe(Simulation app, Observation seen)
     {
         var since = seen.BeganAt - Observation.LeadIn;
+        Reading? last = null;
         while (app.Now - seen.BeganAt < MaxDuration)
         {
             app.Advance(PollInterval);
@@ -86,10 +108,15 @@ internal static class SimulatedTest
                 ExitCode = app.ExitCode,
             };
             var status = new RecoveryStatus(seen);
-            var judge = new Judge(status);
-            if (judge.IsComplete)
+            if (new Judge(status).IsComplete)
             {
-                return judge.Decide();
+                var reading = app.ReadBack(new OwedIds(seen).Filter);
+                seen = seen with { Reading = reading.Confirm(last) };
+                if (new ReadBackRules(seen).IsFinal(isRepeated: last is not null))
+                {
+                    return new Judge(new(seen)).Decide();
+                }
+                last = reading;
             }
             if (status.NeedsPause)
             {

@@ -1,5 +1,6 @@
 using DemoApp.Tester.Learning;
 using DemoApp.Tester.Proxy;
+using DemoApp.Tester.ReadBack;
 using DemoApp.Tester.Requests;
 using DemoApp.Tester.Wire;
 using Steps = System.Collections.Generic.IEnumerable<System.TimeSpan>;
@@ -14,10 +15,15 @@ internal abstract class Simulation : TimeProvider
     private readonly HashSet<long> probes = [];
     private readonly List<(TimeSpan At, ProxyMode Mode)> modes = [];
 
-    protected Simulation(AppTestOptions options)
+    /// <summary>How many requests the processes before this one have got.</summary>
+    private readonly long earlierRequests;
+
+    /// <param name="previous">The process that this one follows after a restart.</param>
+    protected Simulation(AppTestOptions options, Simulation? previous = null)
     {
         Options = options;
         Log = new(this) { Ignored = options.Ignored };
+        (Now, earlierRequests) = (previous?.Now ?? default, (previous?.earlierRequests + previous?.requests.Count) ?? 0);
     }
 
     public AppTestOptions Options { get; }
@@ -43,6 +49,13 @@ internal abstract class Simulation : TimeProvider
     protected ProxyMode Mode => modes is [.., var last] ? last.Mode : ProxyMode.Serving;
 
     public override long GetTimestamp() => Now.Ticks;
+
+    /// <summary>Looks for ids as <see cref="KeyReader"/> does, in what the simulation really holds.</summary>
+    public Reading ReadBack(Func<List<Placement>, IEnumerable<Placement>> choose)
+    {
+        var wanted = choose(Log.Placements.Read(Now)).ToList();
+        return Reading.Create(wanted, wanted.Select(placement => placement.Key).Distinct().ToDictionary(key => key, Read));
+    }
 
     public void SetMode(ProxyMode mode) => modes.Add((Now, mode));
 
@@ -77,6 +90,8 @@ internal abstract class Simulation : TimeProvider
 
     protected static TimeSpan Seconds(double seconds) => TimeSpan.FromSeconds(seconds);
 
+    protected virtual KeyContent Read(DatabaseKey key) => throw new NotSupportedException("It stores no id under a key.");
+
     protected void Start(Steps thread) => threads.Enqueue(thread.GetEnumerator(), Now);
 
     /// <summary>Requests each URL five times a second.</summary>
@@ -97,11 +112,11 @@ internal abstract class Simulation : TimeProvider
     protected abstract Steps Serve(RequestSample request);
 
     protected void Respond(RequestSample request, int status) =>
-        requests[(int)request.Number - 1] = request with { EndedAt = Now, Status = status };
+        requests[(int)(request.Number - earlierRequests) - 1] = request with { EndedAt = Now, Status = status };
 
     private void Send(string url)
     {
-        requests.Add(new(url, requests.Count + 1, Now));
+        requests.Add(new(url, earlierRequests + requests.Count + 1, Now));
         Start(Serve(requests[^1]));
     }
 }
