@@ -11,7 +11,7 @@ namespace DemoApp.EndToEnd.AppTests;
 public sealed class ShapeTests(SideBySide runs)
 {
     private const string TwoScenarios = "node-failure,restart";
-    private static readonly string Script = Path.Combine(Repository.Root, "tests", "libraries", "shapes.py");
+    private static readonly string Script = GetLibrary("shapes.py");
 
     private static string Python => CondaTools.Find("python3");
 
@@ -27,6 +27,11 @@ public sealed class ShapeTests(SideBySide runs)
     [InlineData("shape-reader", 0, "^(?!.*Writes are missing)")]
     [InlineData("shape-worker", 1, "It has stopped fetching")]
     [InlineData("shape-breaker", 1, "without asking Redis")]
+    [InlineData("shape-numbered-resets", 1, @"in order:\*, and SET order:\* erased it")]
+    [InlineData("shape-numbered-counts", 0, @"(Checked by {id}: SET order:\*.*){3}")]
+    [InlineData("shape-sentinel-resets", 1, @"in order:\*, and SET order:\* erased it")]
+    [InlineData("shape-sentinel-counts", 0, @"Checked by {id}: SET order:\*")]
+    [InlineData("shape-session", 1, "FAIL  node-failure.*Redis had stored the {id} in sess:")]
     [NeedsRun("{0}")]
     public async Task CommandLine_GetsItsVerdict(string row, int exitCode, string output)
     {
@@ -94,8 +99,17 @@ public sealed class ShapeTests(SideBySide runs)
             "--url", test.Url, "--scenario", "data-loss,slow", "--start-timeout", "20s", "--", Python, Script, "migration",
             Path.Combine(folder, row),
         ],
+        [_, "numbered", var mode] =>
+            [.. PostIds(test), "--scenario", "outage,restart,data-loss", "--", Python, GetLibrary("numbered.py"), mode],
+        [_, "sentinel", var mode] =>
+            [.. PostIds(test), "--sentinel", "--scenario", "master-down", "--", Python, GetLibrary("numbered.py"), mode],
+        [_, "session"] => [.. PostIds(test), "--scenario", "restart,node-failure", "--", "node", GetLibrary("session-cart.mjs")],
         [_, "worker"] => ["--scenario", "demotion", "--worker", $"{Python} '{Script}' worker"],
         [_, "reader"] => ["--url", test.Url, "--url", $"{test.Url}/products", "--scenario", "out-of-memory", "--", Python, Script, "plain"],
         _ => ["--url", test.Url, "--scenario", "out-of-memory", "--", Python, Script, "breaker"],
     };
+
+    private static string GetLibrary(string file) => Path.Combine(Repository.Root, "tests", "libraries", file);
+
+    private static string[] PostIds(AppTestCommand test) => ["-X", "POST", "--url", $"{test.Url}/{{id}}"];
 }
