@@ -102,6 +102,7 @@ internal sealed record Baseline(IReadOnlyList<Expectation> Expectations, IReadOn
     /// <summary>Notes the rare reads of what the requests write, because a worker may also poll without popping.</summary>
     public Baseline WithPossibleReaders(IReadOnlyList<RequestSample> requests) => Workers.Any() ? this : With(Unlearned
         .Where(exchange => exchange is { IsWrite: false, Activity.IsLasting: false } && WrittenKeys.Contains(exchange.Activity.Target))
+        .GroupBy(read => read.Activity).Where(reads => !FollowsRequests([.. reads], requests)).SelectMany(reads => reads)
         .Where(read => !requests.Any(request => request.StartedAt <= read.SentAt && request.LastedUntil(read.SentAt)))
         // Applications often read a key once while they start, but not a range of a list, a sorted set or a stream.
         .Where(read => read.SentAt > requests[0].StartedAt || read.Activity.Command.Contains("RANGE", StringComparison.Ordinal)));
@@ -149,6 +150,11 @@ internal sealed record Baseline(IReadOnlyList<Expectation> Expectations, IReadOn
 
     private Baseline With(IEnumerable<Exchange> possibleWorkers) =>
         this with { PossibleWorkers = [.. PossibleWorkers.Union(possibleWorkers.Select(exchange => exchange.Activity))] };
+
+    /// <summary>Whether the reads keep up with a URL, and end with the requests, as those of a task after each response do.</summary>
+    private static bool FollowsRequests(List<Exchange> reads, IReadOnlyList<RequestSample> requests) =>
+        requests.CountBy(request => request.Url).Any(ofUrl => 2 * reads.Count >= ofUrl.Value)
+        && reads[^1].SentAt <= requests.Max(request => request.EndedAt) + RequestPause.Aftermath;
 
     private static string GetFirstWord(string name) => string.Concat(name.TakeWhile(char.IsLetter));
 }

@@ -73,6 +73,7 @@ internal sealed record RequestTrace(RequestSample Request, List<Exchange> Comman
             && Commands.Exists(store => store.Activity.Target == miss.Activity.Target && MayFill(store, miss)));
 
         bool MayFill(Exchange store, Exchange miss) =>
-            store is { IsWrite: true, IsUpkeep: false, IsEvent: false } && store.SentAt >= miss.SentAt && !OutlivesRequest(store);
+            store is { IsWrite: true, IsUpkeep: false, IsEvent: false, IsFetch: false }
+            && store.SentAt >= miss.SentAt && !OutlivesRequest(store);
     }
 }

@@ -138,6 +138,8 @@ internal sealed record GeneratedService(int Seed, bool HasId, params ServicePage
         MaxWait = TimeSpan.FromSeconds(3),
         // The jobs of one page wait behind those that another has queued during the fault, which makes them late and loses none.
         BackWithin = TimeSpan.FromSeconds(Pages.Count(Queues) > 1 ? 15 : 5),
+        // They also wait behind a whole batch, and the watch must see two such pauses.
+        Learn = TimeSpan.FromSeconds(Pages.Count(Queues) > 1 && Pages.Any(QueuesInBatches) ? 9 : 3),
         Requests = new([.. Pages.Select((_, number) => $"http://app/{number}/{(HasId ? "{id}" : "x")}")])
         {
             Method = IsGet ? HttpMethod.Get : HttpMethod.Post,
@@ -150,6 +152,8 @@ internal sealed record GeneratedService(int Seed, bool HasId, params ServicePage
         + $"gauge: {Gauge}, carts: {CartLimit} items, {CartLifetime} s, {string.Join(" | ", Pages.AsEnumerable())}";
 
     private static bool Queues(ServicePage page) => page.Steps.Any(step => step.Key == Queue);
+
+    private static bool QueuesInBatches(ServicePage page) => page.Steps.Any(step => step is { Key: Queue, Sender: Sender.Batch });
 
     private static string GetKey(StepKind kind, char suffix) => kind switch
     {

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using DemoApp.Tester.Verdicts;
+using DemoApp.Tester.Wire;
 using Xunit;
 
 namespace DemoApp.Tester.Tests.Generated;
@@ -53,11 +54,11 @@ public sealed class GeneratedServiceTests
     {
         var counted = Regex.Matches(costs, @"Only counted: (?<names>[^.]*), which can hide up to (?<max>\d+) lost write");
         var unfollowed = Regex.Matches(costs, @"Not checked: (?<names>[^.]*), which [^.]*\. .* up to (?<max>\d+) request");
-        return lost.GroupBy(call => $"{call.Command.Activity}").All(ofWrite => Covers(counted, ofWrite.Key, ofWrite.Count())
+        return lost.GroupBy(call => call.Command.Activity).All(ofWrite => Covers(counted, ofWrite.Key, ofWrite.Count())
             || Covers(unfollowed, ofWrite.Key, ofWrite.DistinctBy(call => call.Request).Count()));
 
-        static bool Covers(MatchCollection tolerances, string write, int count) => tolerances.Any(tolerance =>
-            tolerance.Groups["names"].Value.Split(", ").Contains(write)
+        static bool Covers(MatchCollection tolerances, Activity write, int count) => tolerances.Any(tolerance =>
+            tolerance.Groups["names"].Value.Split(", ").Any(write.HasName)
             && count <= int.Parse(tolerance.Groups["max"].Value, CultureInfo.InvariantCulture));
     }
 }
