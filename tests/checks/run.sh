@@ -9,9 +9,14 @@ here=tests/checks
 code=0
 
 csharp() {
-  local found
-  found=$(dotnet format whitespace . --folder --verify-no-changes 2>&1 | sed -n "s|^$PWD/||p" \
-    | awk -F'(' 'NR == FNR { older[$0]; next } !($1 in older)' "$here/older.txt" -)
+  local output found
+  output=$(dotnet format whitespace . --folder --verify-no-changes 2>&1)
+  # The exit code 2 says that it has found something, perhaps only in older files.
+  case $? in
+    0 | 2) ;;
+    *) echo "$output"; return 1 ;;
+  esac
+  found=$(sed -n "s|^$PWD/||p" <<<"$output" | awk -F'(' 'NR == FNR { older[$0]; next } !($1 in older)' "$here/older.txt" -) || return
   [ -z "$found" ] || { echo "$found"; return 1; }
 }
 
@@ -29,7 +34,8 @@ javascript() {
 # Checks the JSDoc types of the browser modules that start with "// @ts-check", and of the Node.js example.
 types() {
   restore || return
-  [ -d examples/node/node_modules ] || (cd examples/node && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error >/dev/null)
+  [ -d examples/node/node_modules ] \
+    || (cd examples/node && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error >/dev/null) || return
   node "$here/node_modules/typescript/bin/tsc" --project "$here" --pretty false \
     && node "$here/node_modules/typescript/bin/tsc" --project "$here/tsconfig.examples.json" --pretty false
 }
