@@ -5,6 +5,9 @@ import { join } from "node:path";
 /** Compilers' and analyzers' packages: they judge the sources and are in nothing that is shipped. */
 const BUILD_ONLY = new Set(["Microsoft.CodeAnalysis.BannedApiAnalyzers"]);
 
+/** These packages have neither an expression nor a licence file, so an archive would lack their terms. Each text was read. */
+const LICENCE_AT = new Map([["https://github.com/bolorundurowb/dotenv.net/blob/master/LICENSE", "MIT"]]);
+
 /** root: the repository; packages: NuGet's folder, of which the nuspecs tell the licences. */
 export function components(root, packages) {
   return [...nuget(root, packages), ...npm(root)].sort((a, b) => (a.purl < b.purl ? -1 : 1));
@@ -31,7 +34,7 @@ export function nuspec(packages, name, version) {
   const text = readFileSync(file, "utf8");
   const expression = /<license type="expression">([^<]+)<\/license>/.exec(text)?.[1].trim() ?? null;
   const url = /<licenseUrl>([^<]+)<\/licenseUrl>/.exec(text)?.[1].trim() ?? null;
-  const known = /licenses\.nuget\.org\/([^/?]+)$/.exec(url ?? "")?.[1] ?? null;
+  const known = /licenses\.nuget\.org\/([^/?]+)$/.exec(url ?? "")?.[1] ?? LICENCE_AT.get(url ?? "") ?? null;
   const file2 = /<license type="file">([^<]+)<\/license>/.exec(text)?.[1].trim() ?? null;
   const copyright = (/<copyright>([^<]+)</.exec(text) ?? /<authors>([^<]+)</.exec(text))?.[1].trim();
   return { licence: expression ?? known, licenceUrl: file2 ? `the package's ${file2}` : url, copyright };
