@@ -53,7 +53,7 @@ internal sealed class Application(TestLab lab, TextWriter output) : IAsyncDispos
             }
         }
         var environments = lab.GetEnvironments().Values;
-        guard ??= lab.CreateGuard(environments.SelectMany(environment => environment.AllowedServers));
+        guard ??= lab.CreateGuard(environments);
         MayHaveReplacedOptions = environments.All(environment => environment.MayReplaceUnseenOptions);
         StartedAt = lab.Log.Now;
         Load = new(lab.Options.Requests, lab.Log, lab.Time);

@@ -78,8 +78,10 @@ internal sealed record TestLab(
         return environments;
     }
 
-    public ConnectionGuard CreateGuard(IEnumerable<DnsEndPoint> allowed) =>
-        new(Options.Listen, [.. Proxies.SelectMany(proxy => proxy.WorkerPorts.Append(proxy.Port))], [.. allowed]);
+    public ConnectionGuard CreateGuard(IReadOnlyCollection<CommandEnvironment> environments) => new(
+        new(Options.Listen, [.. Proxies.SelectMany(proxy => proxy.WorkerPorts.Append(proxy.Port))]),
+        allowed: new([.. environments.SelectMany(environment => environment.AllowedServers)]),
+        replaced: new([.. environments.SelectMany(environment => environment.ReplacedServers)]));
 
     /// <returns>Whether the condition came true before the timeout.</returns>
     public async Task<bool> WaitAsync(Func<bool> condition, TimeSpan timeout, CancellationToken ct)

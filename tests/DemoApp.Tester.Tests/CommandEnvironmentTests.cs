@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Net;
 using System.Text;
 using DemoApp.Common;
 using DemoApp.Tester.Addresses;
@@ -42,14 +43,14 @@ public sealed class CommandEnvironmentTests : CommandFolder
     {
         WriteSettings("appsettings.json", own);
 
-        Assert.Equal($"127.0.0.1:7001{kept}", Create().GetValues()[Redis]);
-        Assert.Equal([$"{Redis}=127.0.0.1:7001{kept}", $"  From appsettings.json, the test {note}."], Describe()[4..]);
+        Assert.Equal($"localhost:7001{kept}", Create().GetValues()[Redis]);
+        Assert.Equal([$"{Redis}=localhost:7001{kept}", $"  From appsettings.json, the test {note}."], Describe()[4..]);
     }
 
     [Theory]
     [InlineData("redis://mine/0?socket_timeout=1&max_retries=2", "?socket_timeout=1&max_retries=2", "keeps socket_timeout, max_retries")]
     [InlineData("rediss://ada:s3?a=b/c@ret@mine/2?timeout=1s", "?timeout=1s", "keeps timeout, and drops ssl, user, password, database")]
-    [InlineData("redis://mine?host=other&password=a@b&commandTimeout=9", "?commandTimeout=9", "keeps commandTimeout, and drops password")]
+    [InlineData("redis://mine?host=other&password=a@b&socketTimeout=9", "?socketTimeout=9", "keeps socketTimeout, and drops password")]
     [InlineData("redis://mine?host=other&port=1&family=6", "", "drops host, port, family")]
     public void Url_ThatIsInherited_KeepsOnlyListedOptions(string own, string kept, string note)
     {
@@ -57,6 +58,35 @@ public sealed class CommandEnvironmentTests : CommandFolder
 
         Assert.Equal($"redis://127.0.0.1:7001{kept}", Create().GetValues()["REDIS_URL"]);
         Assert.Equal([$"REDIS_URL=redis://127.0.0.1:7001{kept}", $"  From your REDIS_URL, the test {note}."], Describe()[..2]);
+    }
+
+    [Fact]
+    public void Url_WithOptionsThatIoredisIgnores_HasThemStill_ButIsNotSaidToKeepThem()
+    {
+        Inherited["REDIS_URL"] = "redis://mine?commandTimeout=1000&socketTimeout=9&enableOfflineQueue=false";
+
+        Assert.Equal(
+            [
+                "REDIS_URL=redis://127.0.0.1:7001?commandTimeout=1000&socketTimeout=9&enableOfflineQueue=false",
+                "  From your REDIS_URL, the test keeps socketTimeout.",
+                "  In a URL, ioredis ignores commandTimeout=1000, enableOfflineQueue=false. Move that to the options in your code.",
+            ],
+            Describe()[..3]);
+    }
+
+    [Theory]
+    [InlineData("cache.example.com:6379", "127.0.0.1", "localhost")]
+    [InlineData("localhost", "0.0.0.0", "localhost")]
+    [InlineData("192.0.2.7:6379", "127.0.0.1", "127.0.0.1")]
+    [InlineData("[::1]:6379", "127.0.0.1", "127.0.0.1")]
+    [InlineData("tcp://cache", "127.0.0.1", "127.0.0.1")]
+    [InlineData("cache.example.com:6379", "192.0.2.1", "127.0.0.1")]
+    public void HostName_InAConnectionString_IsReplacedByAName_IfTheTestIsAtLocalhost(string own, string listen, string host)
+    {
+        WriteSettings("appsettings.json", own);
+        Options = Options with { Listen = IPAddress.Parse(listen) };
+
+        Assert.Equal(($"{host}:7001", "127.0.0.1"), (Create().GetValues()[Redis], Create().GetValues()["REDIS_HOST"]));
     }
 
     [Fact]
@@ -80,7 +110,7 @@ public sealed class CommandEnvironmentTests : CommandFolder
 
         var values = Create().GetValues();
 
-        Assert.Equal(("127.0.0.1:7001,syncTimeout=300", "127.0.0.1:7001,syncTimeout=300"), (values[name], values[Redis]));
+        Assert.Equal(("localhost:7001,syncTimeout=300", "localhost:7001,syncTimeout=300"), (values[name], values[Redis]));
     }
 
     [Theory]
@@ -120,7 +150,7 @@ public sealed class CommandEnvironmentTests : CommandFolder
             Inherited[name] = value;
         }
 
-        Assert.Equal($"127.0.0.1:7001,keepAlive={keepAlive}", Create(command).GetValues()[Redis]);
+        Assert.Equal($"localhost:7001,keepAlive={keepAlive}", Create(command).GetValues()[Redis]);
     }
 
     [Theory]
@@ -131,7 +161,7 @@ public sealed class CommandEnvironmentTests : CommandFolder
         const string text = "// Shop\r\n{ /* local */ \"connectionstrings:REDIS\": \"mine,asyncTimeout=400\",\r\n}\r\n";
         File.WriteAllText(Path.Combine(Folder, "appsettings.json"), text, Encoding.GetEncoding(encoding));
 
-        Assert.Equal("127.0.0.1:7001,asyncTimeout=400", Create().GetValues()[Redis]);
+        Assert.Equal("localhost:7001,asyncTimeout=400", Create().GetValues()[Redis]);
     }
 
     [Theory]
@@ -179,10 +209,12 @@ public sealed class CommandEnvironmentTests : CommandFolder
         Assert.Single(Describe(command), line => line.EndsWith(" sets its own value, which wins.", StringComparison.Ordinal));
     }
 
-    [Fact]
-    public void Setting_WithTheTestsPortOnAnotherHost_IsRefused()
+    [Theory]
+    [InlineData("127.0.0.1")]
+    [InlineData("0.0.0.0")]
+    public void Setting_WithTheTestsPortOnAnotherHost_IsRefused(string listen)
     {
-        Options = Options with { Port = 6379 };
+        Options = Options with { Port = 6379, Listen = IPAddress.Parse(listen) };
 
         Assert.StartsWith("The command sets REDIS_URL,", Refuse("env REDIS_URL=redis://mine:6379 app"), StringComparison.Ordinal);
     }
@@ -208,8 +240,8 @@ public sealed class CommandEnvironmentTests : CommandFolder
         WriteSettings("appsettings.json", "mine,syncTimeout=1,keepAlive=2");
         Options = Options with { Variables = [new("ConnectionStrings__Redis", template)] };
 
-        Assert.Equal($"127.0.0.1:7001{kept}", Create().GetValues()[Redis]);
-        Assert.Equal([$"ConnectionStrings__Redis=127.0.0.1:7001{kept}", $"  From appsettings.json, the test {note}."], Describe()[4..]);
+        Assert.Equal($"localhost:7001{kept}", Create().GetValues()[Redis]);
+        Assert.Equal([$"ConnectionStrings__Redis=localhost:7001{kept}", $"  From appsettings.json, the test {note}."], Describe()[4..]);
     }
 
     [Fact]
@@ -221,7 +253,7 @@ public sealed class CommandEnvironmentTests : CommandFolder
 
         var values = Create().GetValues();
 
-        Assert.Equal((false, "127.0.0.1:7001,keepAlive=2"), (values.ContainsKey("ENVIRONMENT"), values[Redis]));
+        Assert.Equal((false, "localhost:7001,keepAlive=2"), (values.ContainsKey("ENVIRONMENT"), values[Redis]));
     }
 
     [Fact]
@@ -275,7 +307,7 @@ public sealed class CommandEnvironmentTests : CommandFolder
     {
         WriteSettings("appsettings.json", own);
 
-        Assert.Equal([$"{Redis}=127.0.0.1:7001{kept}", $"  From appsettings.json, the test {note}."], Describe()[4..]);
+        Assert.Equal([$"{Redis}=localhost:7001{kept}", $"  From appsettings.json, the test {note}."], Describe()[4..]);
     }
 
     [Theory]

@@ -12,21 +12,40 @@ public sealed class ConnectionGuardTests
     /// <summary>These sockets are only rows of a table. The test's Redis is at port 6379 of <paramref name="listen"/>.</summary>
     [Theory]
     [InlineData("127.0.0.1", "127.0.0.1:6379", false)]
-    [InlineData("127.0.0.1", "[::1]:6379", true)]
+    [InlineData("127.0.0.1", "[::1]:6379", false)]
+    [InlineData("127.0.0.2", "[::1]:6379", true)]
+    [InlineData("127.0.0.1", "127.0.0.2:6379", true)]
     [InlineData("127.0.0.1", "192.0.2.7:6379", true)]
-    [InlineData("0.0.0.0", "192.0.2.1:6379", false)]
+    [InlineData("0.0.0.0", "127.0.0.2:6379", false)]
     [InlineData("0.0.0.0", "192.0.2.7:6379", true)]
     [InlineData("127.0.0.1", "127.0.0.1:6380", false)]
     [InlineData("127.0.0.1", "192.0.2.7:6380", true)]
     [InlineData("127.0.0.1", "192.0.2.7:26379", false)]
     [InlineData("127.0.0.1", "192.0.2.8:26379", true)]
     [InlineData("127.0.0.1", "192.0.2.7:5432", false)]
-    public void Connection_ToAUsualPort_IsForbidden_UnlessItIsTheTestsOrAllowed(string listen, string remote, bool isForbidden)
+    [InlineData("127.0.0.1", "192.0.2.7:7000", true)]
+    [InlineData("127.0.0.1", "127.0.0.1:7100", true)]
+    [InlineData("127.0.0.1", "192.0.2.8:7000", false)]
+    public void Connection_ToAUsualPortOrAReplacedServer_IsForbidden_UnlessItIsTheTestsOrAllowed(
+        string listen, string remote, bool isForbidden)
     {
-        var guard = new ConnectionGuard(IPAddress.Parse(listen), [6379], [new("localhost", 6380), new("192.0.2.7", 26379)]);
+        var guard = new ConnectionGuard(
+            new(IPAddress.Parse(listen), [6379]),
+            allowed: new([new("localhost", 6380), new("192.0.2.7", 26379)]),
+            replaced: new([new("192.0.2.7", 7000), new("localhost", 7100), new("localhost", 6379), new("192.0.2.7", 26379)]));
         var socket = new TcpSocket(IPEndPoint.Parse("192.0.2.1:40000"), IPEndPoint.Parse(remote), IsListening: false, Inode: 1);
 
         Assert.Equal(isForbidden, guard.IsForbidden(socket, [socket]));
+    }
+
+    [Fact]
+    public void Client_OfTheApplication_MayHaveThePortOfAReplacedServer()
+    {
+        var guard = new ConnectionGuard(new(IPAddress.Loopback, []), allowed: new([]), replaced: new([new("127.0.0.1", 40000)]));
+        var listener = new TcpSocket(IPEndPoint.Parse("0.0.0.0:5000"), IPEndPoint.Parse("0.0.0.0:0"), IsListening: true, Inode: 1);
+        var accepted = new TcpSocket(IPEndPoint.Parse("127.0.0.1:5000"), IPEndPoint.Parse("127.0.0.1:40000"), IsListening: false, Inode: 2);
+
+        Assert.False(guard.IsForbidden(accepted, [listener, accepted]));
     }
 
     [Theory]
@@ -72,7 +91,7 @@ public sealed class ConnectionGuardTests
             var (table, inodes) = (TcpTable.Read(), TcpTable.FindSockets(Environment.ProcessId)!);
             var localPort = ((IPEndPoint)client.Client.LocalEndPoint!).Port;
             var socket = table.First(row => inodes.Contains(row.Inode) && row.Local.Port == localPort);
-            return new ConnectionGuard(IPAddress.Loopback, [], []).IsForbidden(socket, table);
+            return new ConnectionGuard(new(IPAddress.Loopback, []), new([]), new([])).IsForbidden(socket, table);
         }
     }
 }

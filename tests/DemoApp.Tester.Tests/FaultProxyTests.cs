@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.NetworkInformation;
 using System.Net.Sockets;
 using System.Text.RegularExpressions;
 using DemoApp.Tester.Proxy;
@@ -56,6 +57,24 @@ public sealed class FaultProxyTests : IAsyncLifetime
             ["RPUSH list ended", "LRANGE list ended", "INCR list WRONGTYPE", "BLPOP none ended", "SET skipped ended",
                 "SUBSCRIBE a ended", "SUBSCRIBE b ended", "PSUBSCRIBE c* open"],
             Work);
+    }
+
+    [Fact]
+    public async Task Proxy_OnLoopback_HasTheSameFaultsAtBothAddressesOfLocalhost()
+    {
+        Assert.SkipUnless(
+            NetworkInterface.GetAllNetworkInterfaces().SelectMany(adapter => adapter.GetIPProperties().UnicastAddresses)
+                .Any(own => own.Address.Equals(IPAddress.IPv6Loopback)),
+            "This machine has no ::1.");
+        using TcpClient served = new(AddressFamily.InterNetworkV6), refused = new(AddressFamily.InterNetworkV6);
+
+        await served.ConnectAsync(IPAddress.IPv6Loopback, proxy.Port, Ct);
+        await served.GetStream().WriteAsync("*1\r\n$4\r\nPING\r\n"u8.ToArray(), Ct);
+        using var replies = new StreamReader(served.GetStream());
+        Assert.Equal("+PONG", await replies.ReadLineAsync(Ct));
+
+        await proxy.SetModeAsync(ProxyMode.Refusing, Ct);
+        await Assert.ThrowsAsync<SocketException>(async () => await refused.ConnectAsync(IPAddress.IPv6Loopback, proxy.Port, Ct));
     }
 
     [Fact]

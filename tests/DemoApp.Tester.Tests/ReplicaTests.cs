@@ -15,7 +15,9 @@ public sealed class ReplicaTests
     private const string Requests = "++|++++++++++++++++";
     private const string Remedy = """
         The client must replace each connection that leads to a replica.
-        In StackExchange.Redis, check that you use ConfigCheckSeconds = 1 with the hosted service LeaveReplica.
+        In StackExchange.Redis, check that you use version 4 and a host name.
+        The test gives you a name if your own connection string has one.
+        With an IP address or version 3, use ConfigCheckSeconds = 1 with the hosted service LeaveReplica.
         docs/aspnet-core.md shows where that goes.
         """;
 

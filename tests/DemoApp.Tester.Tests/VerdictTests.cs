@@ -137,7 +137,7 @@ public sealed class VerdictTests
     [Theory]
     [InlineData("SE.Redis", "and reconnect at once.$")]
     [InlineData("ioredis", "In ioredis, use socketTimeout: 1000.")]
-    [InlineData("node-redis", @"In node-redis, use createClientPool\(\{ commandOptions: \{ timeout: 1000, rejectInFlight: true \}, ")]
+    [InlineData("node-redis", @"In node-redis, use createClientPool\(\{ commandOptions: \{ timeout: 1000, rejectInFlight: true \}, .*Keyv")]
     public void DeadConnection_DespiteATimeout_IsNotToldThatTimeoutAgain(string library, string advice)
     {
         var seen = Observe("tttttt|tttttttttttttt", (Incr, "|?"));
@@ -158,6 +158,18 @@ public sealed class VerdictTests
         seen = seen with { Library = ClientLibrary.Find(library), Options = seen.Options with { UsesSentinel = usesSentinel } };
 
         Assert.Equal(isNamed, Assert.Single(Decide(seen).Failures).Contains(", use ", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("bull:mail:marker", "No setting of BullMQ is known")]
+    [InlineData("jobs", "To notice a dead connection in time, a worker must")]
+    public void Worker_OnADeadConnection_IsToldWhatToDo_OnlyIfItsUserCan(string queue, string advice)
+    {
+        var worker = Jobs with { Activity = new(ActivityKind.BlockingRead, "BZPOPMIN", queue), IsOwn = true, Queues = [queue] };
+        var seen = Observe(null, (worker, "|"));
+        seen = seen with { Library = ClientLibrary.Find("ioredis"), Modes = [(seen.BeganAt, ProxyMode.DeadConnections)] };
+
+        Assert.StartsWith(advice, Assert.Single(Decide(seen).Failures).Split('\n')[1], StringComparison.Ordinal);
     }
 
     [Fact]

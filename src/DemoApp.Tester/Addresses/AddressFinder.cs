@@ -5,28 +5,37 @@ using DemoApp.Common;
 namespace DemoApp.Tester.Addresses;
 
 /// <summary>The rules for which settings are surely an address of Redis, and which may be one.</summary>
-/// <param name="settings">By configuration key, ignoring case.</param>
-internal sealed partial class AddressFinder(IReadOnlyDictionary<string, string> settings)
+internal sealed partial class AddressFinder(SettingValues settings)
 {
     /// <summary>In a section about Redis, <c>orders:1</c> is rather the name of a key than a server.</summary>
     private const int MinLikelyPort = 1024;
 
     /// <returns>In the order of their keys.</returns>
     public List<FoundAddress> Find() =>
-        [.. settings.Keys.Order(StringComparer.OrdinalIgnoreCase).Select(Classify).OfType<FoundAddress>().Select(AddSiblings)];
+    [
+        .. settings.Keys.Order(StringComparer.OrdinalIgnoreCase).Select(key => new SettingName(key))
+            .Select(name => Classify(name) ?? ClassifyUnknown(name)).OfType<FoundAddress>().Select(Complete),
+    ];
 
-    private FoundAddress? Classify(string key)
+    /// <param name="prefix">How the keys of one server begin.</param>
+    public IEnumerable<SiblingKey> FindSiblings(string prefix) =>
+        settings.Select(setting => SiblingKey.Parse(prefix, setting.Key, setting.Value.Text)).OfType<SiblingKey>();
+
+    private FoundAddress? Classify(SettingName name) => AddressValue.Parse(settings[name.Key].Text) switch
     {
-        var name = new SettingName(key);
-        return AddressValue.Parse(settings[key]) switch
-        {
-            null => null,
-            { Form: AddressForm.BareHost } value => ClassifyHost(name, value),
-            { Form: AddressForm.Endpoints } when name.NamesText => null,
-            var value when value.ShowsRedis || IsNamedAsRedis(name, value) => new(key, value, IsSure: true),
-            { Form: AddressForm.Endpoints } value when name.IsConnectionString => new(key, value, IsSure: false),
-            _ => null,
-        };
+        null => null,
+        { Form: AddressForm.BareHost } value => ClassifyHost(name, value),
+        { Form: AddressForm.Endpoints } when name.NamesText => null,
+        var value when value.ShowsRedis || IsNamedAsRedis(name, value) => new(name.Key, value),
+        { Form: AddressForm.Endpoints } value when name.IsConnectionString => new(name.Key, value, Certainty.MayBeOtherServer),
+        _ => null,
+    };
+
+    private FoundAddress? ClassifyUnknown(SettingName name)
+    {
+        var text = settings[name.Key].Text;
+        var isHarmless = string.IsNullOrWhiteSpace(text) || HttpUrl().IsMatch(text) || SwitchOrLogLevel().IsMatch(text);
+        return name.PromisesRedis && !isHarmless ? new(name.Key, new(AddressForm.Unknown, [])) : null;
     }
 
     private static bool IsNamedAsRedis(SettingName name, AddressValue value)
@@ -41,38 +50,48 @@ internal sealed partial class AddressFinder(IReadOnlyDictionary<string, string> 
 
     private FoundAddress? ClassifyHost(SettingName name, AddressValue value)
     {
-        if (!name.NamesAddress || SwitchOrLogLevel().IsMatch(settings[name.Key]))
+        if (!name.NamesAddress || SwitchOrLogLevel().IsMatch(settings[name.Key].Text))
         {
             return null;
         }
-        var portKey = settings.Keys.FirstOrDefault(key => key.Equals($"{name.Prefix}Port", StringComparison.OrdinalIgnoreCase));
-        if (name.Prefix is null || portKey is null)
+        if (FindPortKey(name) is not { } portKey)
         {
-            return name.NamesRedis ? new(name.Key, value, IsSure: true) : null;
+            var needsPort = name.EndsInHost && !settings[name.Key].IsInJson;
+            return name.NamesRedis ? new(name.Key, value, needsPort ? Certainty.HasNoPort : Certainty.Sure) : null;
         }
-        var hasPort = ushort.TryParse(settings[portKey], out var port);
+        var hasPort = ushort.TryParse(settings.GetValueOrDefault(portKey)?.Text, out var port);
         if (!name.NamesRedis && !AddressValue.UsualPorts.Contains(port))
         {
             return null;
         }
         var servers = value.Servers.Select(server => new DnsEndPoint(server.Host, hasPort ? port : RedisUrl.DefaultPort));
-        return new(name.Key, value with { Servers = [.. servers] }, IsSure: true) { PortKey = portKey };
+        return new(name.Key, value with { Servers = [.. servers] }) { PortKey = portKey };
     }
 
-    /// <summary>Without a prefix, the variable USER would count as a credential.</summary>
-    private FoundAddress AddSiblings(FoundAddress found)
+    /// <summary>The test always sets REDIS_PORT, so the hosts beside that variable have a port.</summary>
+    private string? FindPortKey(SettingName name)
     {
-        var name = new SettingName(found.Key);
-        if (!name.NamesRedis && !found.IsHostAndPort)
+        if (name.Prefix is null)
         {
-            return found;
+            return null;
         }
-        var prefixes = new[] { name.Prefix, name.ListPrefix }.OfType<string>().Where(prefix => prefix != "");
-        var siblings = prefixes.SelectMany(prefix => settings.Select(setting => SiblingKey.Parse(prefix, setting.Key, setting.Value)))
-            .OfType<SiblingKey>().OrderBy(sibling => sibling.Key, StringComparer.OrdinalIgnoreCase).ToList();
-        var hasDatabase = int.TryParse(siblings.Find(sibling => sibling.Kind == SiblingKind.Database)?.Value, out var database);
-        return found with { Siblings = siblings, Value = hasDatabase ? found.Value with { Database = database } : found.Value };
+        var keys = name.EndsInHost ? settings.Keys.Append(UsualVariables.Port) : settings.Keys;
+        return keys.FirstOrDefault(key => key.Equals($"{name.Prefix}Port", StringComparison.OrdinalIgnoreCase));
     }
+
+    private FoundAddress Complete(FoundAddress found)
+    {
+        var siblings = new SettingName(found.Key).SiblingPrefixes.SelectMany(FindSiblings).ToList();
+        var value = found.Value;
+        if (value.Database == 0 && int.TryParse(siblings.Find(sibling => sibling.Kind == SiblingKind.Database)?.Value, out var database))
+        {
+            value = value with { Database = database };
+        }
+        return found with { Value = value, Siblings = siblings, Source = settings[found.Key].Source };
+    }
+
+    [GeneratedRegex(@"\A\s*https?://", RegexOptions.IgnoreCase)]
+    private static partial Regex HttpUrl();
 
     /// <summary>A key that is called Redis may also be a feature flag or a logger's category.</summary>
     [GeneratedRegex(

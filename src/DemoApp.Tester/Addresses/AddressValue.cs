@@ -22,6 +22,9 @@ internal enum AddressForm
 
     /// <summary>A URL of Redis that the test has no address for, such as <c>redis+sentinel://</c>.</summary>
     OtherUrl,
+
+    /// <summary>Anything else under a key for the address of Redis, such as <c>tcp://cache:6379</c> or a Unix socket.</summary>
+    Unknown,
 }
 
 /// <summary>A setting's value that has the form of a server's address. Whether that is Redis may also depend on its name.</summary>
@@ -36,6 +39,9 @@ internal sealed partial record AddressValue(AddressForm Form, IReadOnlyList<DnsE
 
     /// <summary>Whether the value shows that it means Redis: by its scheme, one of the usual ports, or an option of the library.</summary>
     public bool ShowsRedis { get; init; }
+
+    /// <summary>Whether its first server has a name, and not an IP address.</summary>
+    public bool HasHostName => Servers is [var first, ..] && !IPAddress.TryParse(first.Host, out _);
 
     /// <returns>Null for anything else, such as a time, a path, another URL or a SQL connection string.</returns>
     public static AddressValue? Parse(string text)

@@ -32,6 +32,10 @@ internal sealed partial record ClientOption(string Name, string Value)
 
     public bool IsKeptInUrl => IsOn(UrlOptions);
 
+    /// <summary>ioredis leaves a URL's values as text. It skips a limit that is no number, and takes "false" for true.</summary>
+    public bool IsIgnoredByIoredis => (Name, Value) is ("commandTimeout" or "keepAlive" or "maxRetriesPerRequest", _)
+        or ("autoResendUnfulfilledCommands" or "enableOfflineQueue" or "enableReadyCheck" or "lazyConnect", "false");
+
     /// <summary>A misplaced password can look like a name, as an access key that ends in <c>=</c> does.</summary>
     public string ShownName => PlainName().IsMatch(Name) ? Name : "an option without a valid name";
 

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Net;
+using DemoApp.Common;
 using DemoApp.Tester.Processes;
 
 namespace DemoApp.Tester.Addresses;
@@ -24,7 +25,7 @@ internal sealed class CommandEnvironment
         var launch = new Launch(start);
         List<Setting> settings = [.. env.Settings, .. launch.Settings.Select(setting => setting.Expand(FindVariable))];
         own = new(launch, settings, inherited);
-        replacements = new(own, settings, address);
+        replacements = new(own, settings, inherited.Keys, address);
         overrides = new(launch, settings, address);
         var usual = UsualVariables.GetTemplates(Options).Where(template => !replacements.Keeps(template.Key));
         templates = [.. usual, .. replacements.Templates, .. env.Templates];
@@ -47,6 +48,9 @@ internal sealed class CommandEnvironment
     /// <summary>The servers besides the test's that the user lets the command connect to.</summary>
     public IEnumerable<DnsEndPoint> AllowedServers => Options.Allowed.Concat(replacements.ExemptServers);
 
+    /// <summary>The servers in the settings that get the test's address.</summary>
+    public IEnumerable<DnsEndPoint> ReplacedServers => replacements.ReplacedServers;
+
     /// <summary>Whether the test has neither found an address of the user's, nor been given options with <c>--env</c>.</summary>
     public bool MayReplaceUnseenOptions => !replacements.HasFoundAddress
         && !env.Templates.Any(template => TestAddress.HasPlaceholder(template.Value) && !TestAddress.IsPlaceholder(template.Value));
@@ -54,36 +58,44 @@ internal sealed class CommandEnvironment
     private AppTestOptions Options => address.Options;
 
     /// <summary>Without <c>--sentinel</c>, the user's own Sentinels would lead a client to the user's own master.</summary>
-    private IEnumerable<string> Removed =>
-        inherited.Keys.Where(name => !Options.UsesSentinel && ConfigurationKey.AreSame(name, UsualVariables.Sentinels) && !env.Names(name));
+    private IEnumerable<string> OwnSentinels => Spellings.Concat(own.IsInFile(UsualVariables.Sentinels) ? [UsualVariables.Sentinels] : [])
+        .Where(name => !Options.UsesSentinel && ConfigurationKey.AreSame(name, UsualVariables.Sentinels) && !env.Names(name)).Distinct();
+
+    /// <summary>Only an empty variable wins over a file.</summary>
+    private string? SentinelsValue => own.IsInFile(UsualVariables.Sentinels) ? "" : null;
+
+    /// <summary>The names that the application may read. Node.js tells apart the spellings that .NET takes for one key.</summary>
+    private IEnumerable<string> Spellings => inherited.Keys.Concat(own.DotEnvNames);
 
     /// <summary>Returns the variables to set, and null for those to remove.</summary>
     public Dictionary<string, string?> GetValues()
     {
-        var values = Removed.ToDictionary(name => name, string? (_) => null);
+        var values = OwnSentinels.ToDictionary(name => name, _ => SentinelsValue);
         foreach (var sibling in replacements.Siblings)
         {
             Set(ConfigurationKey.ToVariable(sibling.Key), sibling.GetValue(address), other => ConfigurationKey.AreSame(sibling.Key, other));
         }
         foreach (var (name, template) in templates)
         {
-            Set(name, address.Fill(template, FindOptionsToKeep(name, template)), other => Replaces(new(name, template), other));
+            var value = GetAddress(name, template).Fill(template, FindOptionsToKeep(name, template));
+            Set(name, value, other => Replaces(new(name, template), other));
         }
         return values;
 
         void Set(string name, string value, Func<string, bool> isSpelling) =>
-            inherited.Keys.Concat(values.Keys).Append(name).Where(isSpelling).ToList().ForEach(spelling => values[spelling] = value);
+            Spellings.Concat(values.Keys).Append(name).Where(isSpelling).ToList().ForEach(spelling => values[spelling] = value);
     }
 
     /// <summary>Returns a line for each variable, and indented ones for what became of the user's value. None has a secret.</summary>
     public IEnumerable<string> Describe()
     {
         var winners = templates.Where((template, index) => !templates.Skip(index + 1).Any(later => Replaces(later, template.Key)));
+        var sentinelsFate = SentinelsValue is null ? "removed" : "empty";
         string[] lines =
         [
             .. winners.SelectMany(template => Describe(template.Key, template.Value)),
             .. replacements.Siblings.Select(Describe),
-            .. Removed.Select(name => $"{name} is removed, because the test runs without --sentinel"),
+            .. OwnSentinels.Select(name => $"{name} is {sentinelsFate}, because the test runs without --sentinel"),
             .. env.KeptNames.Select(name => $"{name} is left as it is by --env"),
             .. Options.Allowed.Select(server => $"Connections to port {server.Port} of {server.Host} are allowed by --allow"),
         ];
@@ -105,9 +117,11 @@ internal sealed class CommandEnvironment
         return inherited.TryGetValue(name, out var inheritedValue) ? inheritedValue : null;
     }
 
+    private TestAddress GetAddress(string name, string template) => address.StandInFor(own.Find(name)?.Text, template);
+
     private List<ClientOption> FindOwnOptions(string name, string template)
     {
-        var value = own.Find(name)?.Value ?? "";
+        var value = own.Find(name)?.Text ?? "";
         return ClientOption.ParseEffective(template == TestAddress.UrlsPlaceholder ? value.Split(',')[0] : value);
     }
 
@@ -131,8 +145,11 @@ internal sealed class CommandEnvironment
             yield break;
         }
         var toKeep = FindOptionsToKeep(name, template);
-        yield return $"{name}={Passwords.HideByForm(address.WithoutPassword().Fill(ClientOption.HideUnlisted(template), toKeep))}";
-        if (DescribeOptions(name, template) is [_, ..] clauses)
+        var shown = GetAddress(name, template).WithoutPassword().Fill(ClientOption.HideUnlisted(template), toKeep);
+        yield return $"{name}={Passwords.HideByForm(shown)}";
+        // They stay in the URL, because there they also hide the same options in the user's code.
+        var ignored = RedisUrl.HasScheme(shown) ? ClientOption.Parse(shown).FindAll(option => option.IsIgnoredByIoredis) : [];
+        if (DescribeOptions(name, template, ignored) is [_, ..] clauses)
         {
             yield return $"  From {own.Find(name)?.Source}, the test {string.Join(", and ", clauses)}.";
         }
@@ -140,17 +157,21 @@ internal sealed class CommandEnvironment
         {
             yield return $"  It replaces the value from {source}.";
         }
+        if (ignored is not [])
+        {
+            yield return $"  In a URL, ioredis ignores {string.Join(", ", ignored)}. Move that to the options in your code.";
+        }
         if (overrides.DescribeWinner(name) is { } winner)
         {
             yield return $"  {winner}";
         }
     }
 
-    private List<string> DescribeOptions(string name, string template)
+    private List<string> DescribeOptions(string name, string template, List<ClientOption> ignored)
     {
         var written = ClientOption.Parse(address.Fill(template, []));
         var final = address.Fill(template, FindOptionsToKeep(name, template));
-        var isKept = FindOwnOptions(name, template).Where(option => !written.Exists(option.HasSameName))
+        var isKept = FindOwnOptions(name, template).Except(ignored).Where(option => !written.Exists(option.HasSameName))
             .ToLookup(ClientOption.Parse(final).Contains, option => option.ShownName);
         return [.. List("keeps", isKept[true]), .. List("drops", isKept[false])];
 

@@ -1,6 +1,4 @@
 using System.Collections.Concurrent;
-using System.Net;
-using System.Net.Sockets;
 using DemoApp.Tester.Processes;
 
 namespace DemoApp.Tester.Addresses;
@@ -9,18 +7,14 @@ namespace DemoApp.Tester.Addresses;
 internal sealed class OtherRedisException(string message) : AppTestException(message);
 
 /// <summary>Finds a connection of the application to another Redis than the test's. It only reads /proc, and never connects.</summary>
-/// <param name="listen">Where the test's proxies listen.</param>
-/// <param name="ports">The proxies'.</param>
 /// <param name="allowed">The servers that the user has named.</param>
-internal sealed class ConnectionGuard(IPAddress listen, IReadOnlyCollection<int> ports, IReadOnlyCollection<DnsEndPoint> allowed)
+/// <param name="replaced">The servers in the settings that have got the test's address.</param>
+internal sealed class ConnectionGuard(TestListener test, ServerSet allowed, ServerSet replaced)
 {
     /// <summary>The test's variables cannot replace such an address, whatever its name is.</summary>
     public const string CodeWins =
-        "A source that your code adds, such as a key vault, a late AddJsonFile or a .env loader, can win over every variable. "
-        + "Add the environment variables after it, as with AddEnvironmentVariables().";
-
-    /// <summary>It keeps every address that a name has had, because a connection outlives its DNS record.</summary>
-    private readonly ConcurrentDictionary<IPEndPoint, bool> resolved = new();
+        "A source that your code prefers to its environment variables, such as a key vault or a .env loader that overwrites, "
+        + "wins over the test. Let the variables win.";
 
     /// <summary>Whether a Redis process has the listener, by its inode.</summary>
     private readonly ConcurrentDictionary<long, bool> listeners = new();
@@ -35,41 +29,34 @@ internal sealed class ConnectionGuard(IPAddress listen, IReadOnlyCollection<int>
             return;
         }
         var table = TcpTable.Read();
-        if (table.Find(socket => inodes.Contains(socket.Inode) && IsForbidden(socket, table)) is { Remote: var server })
+        if (table.Find(socket => inodes.Contains(socket.Inode) && IsForbidden(socket, table)) is { } forbidden)
         {
-            throw new OtherRedisException(
-                $"The application is connected to {server}, which looks like a Redis of yours. The test has stopped it, "
-                + "but what it sent until then has reached that server.\n"
-                + "If a variable can set that address, add --env 'NAME={address}' or --env 'NAME={url}'. "
-                + $"If the application may use that server, add --allow {server}.\n{CodeWins}");
+            throw new OtherRedisException(string.Join('\n', Describe(forbidden)));
         }
     }
 
     /// <param name="table">Has the listeners of this machine.</param>
-    public bool IsForbidden(TcpSocket socket, IReadOnlyList<TcpSocket> table) =>
-        !socket.IsListening && !LeadsToTest(socket) && LeadsToRedis(socket, table) && !IsAllowed(socket.Remote);
+    public bool IsForbidden(TcpSocket socket, IReadOnlyList<TcpSocket> table) => !socket.IsListening
+        && !test.IsAt($"{socket.Remote.Address}", socket.Remote.Port) && LeadsToRedis(socket, table) && !allowed.Contains(socket.Remote);
 
-    private static IPAddress[] Resolve(string host)
+    private IEnumerable<string> Describe(TcpSocket socket)
     {
-        try
+        var server = socket.Remote;
+        yield return $"The application is connected to {server}, which looks like a Redis of yours. The test has stopped it, "
+            + "but what it sent until then has reached that server.";
+        if (replaced.Contains(server))
         {
-            return IPAddress.TryParse(host, out var address) ? [address] : Dns.GetHostAddresses(host);
+            yield return $"The test had replaced that address in your settings. {CodeWins}";
         }
-        catch (Exception e) when (e is SocketException or ArgumentException)
+        else
         {
-            return [];
+            yield return "If a variable can set that address, add --env 'NAME={url}' or --env 'NAME={address}'.";
         }
-    }
-
-    private bool LeadsToTest(TcpSocket socket)
-    {
-        if (!ports.Contains(socket.Remote.Port))
+        if (socket.StaysOnMachine)
         {
-            return false;
+            yield return $"If the address is fixed, stop that Redis, and add --port {server.Port}.";
         }
-        return listen.Equals(IPAddress.Any)
-            ? socket is { StaysOnMachine: true, Remote.AddressFamily: AddressFamily.InterNetwork }
-            : listen.Equals(socket.Remote.Address);
+        yield return $"If the application may use that server, add --allow {server}.";
     }
 
     private bool LeadsToRedis(TcpSocket socket, IReadOnlyList<TcpSocket> table)
@@ -78,19 +65,12 @@ internal sealed class ConnectionGuard(IPAddress listen, IReadOnlyCollection<int>
         {
             return true;
         }
+        // A client of the application may happen to get the port of a replaced server that is not running.
+        if (replaced.Contains(socket.Remote) && !table.Any(listener => listener.Accepts(socket.Local)))
+        {
+            return true;
+        }
         return socket.StaysOnMachine && table.Where(listener => listener.Accepts(socket.Remote))
             .Any(listener => listeners.GetOrAdd(listener.Inode, _ => RedisProcesses.Own(listener)));
-    }
-
-    private bool IsAllowed(IPEndPoint remote)
-    {
-        if (!resolved.ContainsKey(remote))
-        {
-            foreach (var address in allowed.Where(server => server.Port == remote.Port).SelectMany(server => Resolve(server.Host)))
-            {
-                resolved[new(address, remote.Port)] = true;
-            }
-        }
-        return resolved.ContainsKey(remote);
     }
 }

@@ -2,11 +2,24 @@ using System.Net;
 
 namespace DemoApp.Tester.Addresses;
 
+internal enum Certainty
+{
+    Sure,
+
+    /// <summary>A connection string that could as well be another server's.</summary>
+    MayBeOtherServer,
+
+    /// <summary>A variable with a host of Redis. Its service may take a port there, or in a variable that is not set.</summary>
+    HasNoPort,
+}
+
 /// <summary>A setting that is an address of Redis, or may be one.</summary>
 /// <param name="Value">With the port and the database of the keys beside it.</param>
-/// <param name="IsSure">False for a connection string that could as well be another server's.</param>
-internal sealed record FoundAddress(string Key, AddressValue Value, bool IsSure)
+internal sealed record FoundAddress(string Key, AddressValue Value, Certainty Certainty = Certainty.Sure)
 {
+    /// <summary>Where it is set, as the output names that.</summary>
+    public string Source { get; init; } = "";
+
     /// <summary>The key that has the port, if <see cref="Key"/> has only the host.</summary>
     public string? PortKey { get; init; }
 
@@ -14,6 +27,11 @@ internal sealed record FoundAddress(string Key, AddressValue Value, bool IsSure)
     public IReadOnlyList<SiblingKey> Siblings { get; init; } = [];
 
     public string Variable => ConfigurationKey.ToVariable(Key);
+
+    public bool IsUsual => UsualVariables.Has(Variable);
+
+    /// <summary>The key of the list that it is an endpoint in; null for any other address.</summary>
+    public string? List => Value.Form is AddressForm.BareHost or AddressForm.Endpoints ? new SettingName(Key).List : null;
 
     /// <summary>Whether it has no room for the name of a master, or for any other option.</summary>
     public bool IsHostAndPort => PortKey is not null || (Value.Form == AddressForm.Endpoints && new SettingName(Key).IsListItem);
@@ -26,8 +44,9 @@ internal sealed record FoundAddress(string Key, AddressValue Value, bool IsSure)
     private string Template => Value.Form switch
     {
         AddressForm.Url or AddressForm.OtherUrl => TestAddress.UrlPlaceholder,
+        AddressForm.Unknown when new SettingName(Key).NamesUrlOrSocket => TestAddress.UrlPlaceholder,
         AddressForm.UrlList => TestAddress.UrlsPlaceholder,
-        _ when IsHostAndPort => $"{TestAddress.HostPlaceholder}:{TestAddress.PortPlaceholder}",
+        _ when IsHostAndPort => TestAddress.EndpointTemplate,
         _ => TestAddress.AddressPlaceholder,
     };
 

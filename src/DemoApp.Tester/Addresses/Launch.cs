@@ -7,6 +7,7 @@ namespace DemoApp.Tester.Addresses;
 internal sealed partial class Launch
 {
     private readonly List<Setting> settings = [];
+    private readonly List<string> namedFiles = [];
     private readonly bool isScript;
     private string workingFolder;
     private DotnetRun? run;
@@ -30,6 +31,10 @@ internal sealed partial class Launch
 
     /// <summary>The project file or the code file. Without <c>dotnet run</c>, a project in the working folder counts.</summary>
     public string? Project => run is null ? DotnetRun.FindProject(workingFolder) : run.Project;
+
+    /// <summary>The <c>.env</c> files that the application may load, whether or not they exist. A later one wins.</summary>
+    public IEnumerable<string> DotEnvFiles => new[] { workingFolder, Folder }.Distinct()
+        .SelectMany(folder => DotEnvFile.UsualNames.Select(name => Path.Combine(folder, name))).Concat(namedFiles);
 
     /// <summary>Whether the command runs in sh, which on Debian passes on only the variables that have a shell's names.</summary>
     public bool UsesSh { get; }
@@ -68,8 +73,12 @@ internal sealed partial class Launch
         {
             var parts = word.Split('=', 2);
             var setting = new Setting(parts[0], parts.ElementAtOrDefault(1) ?? words.ElementAtOrDefault(index + 1) ?? "", source);
-            // A word without a value is rather a pattern, as in grep REDIS_URL=.
-            if (setting.Value != "" && (parts.Length == 2 || setting.IsSwitch))
+            if (setting.Name is "--env-file" or "--env-file-if-exists")
+            {
+                namedFiles.Add(Path.GetFullPath(setting.Value, workingFolder));
+            }
+            // A word without a value is rather a pattern, as in grep REDIS_URL=. One with a space in its name is code, as after node -e.
+            else if (setting.Value != "" && (parts.Length == 2 || setting.IsSwitch) && !setting.Name.Any(char.IsWhiteSpace))
             {
                 var isComputed = isScript && source != SettingSource.LaunchProfile && Expansion().IsMatch(setting.Value);
                 settings.Add(setting with { IsComputed = isComputed });

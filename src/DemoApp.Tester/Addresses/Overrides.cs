@@ -1,4 +1,3 @@
-using System.Net;
 using System.Text.RegularExpressions;
 using DemoApp.Common;
 
@@ -73,26 +72,16 @@ internal sealed partial class Overrides(Launch launch, IReadOnlyList<Setting> se
     /// <summary>Of a list, the first address counts.</summary>
     private bool LeadsToTest(string value, string template)
     {
+        var test = address.Listener;
         if (template == TestAddress.PortPlaceholder)
         {
-            return int.TryParse(value, out var port) && address.AllPorts.Contains(port);
+            return int.TryParse(value, out var port) && test.Ports.Contains(port);
         }
         if (RedisUrl.Parse(value.Split(',', '?')[0], out _) is not { } url)
         {
             return false;
         }
-        return IsThisMachine(url.Host) && (template == TestAddress.HostPlaceholder || address.AllPorts.Contains(url.Port));
-    }
-
-    /// <summary>A container has another name for this machine.</summary>
-    private bool IsThisMachine(string host)
-    {
-        var listen = address.Options.Listen;
-        if (host is "localhost" or "host.docker.internal" or "host.containers.internal" || listen.Equals(IPAddress.Any))
-        {
-            return true;
-        }
-        return IPAddress.TryParse(host, out var parsed) && parsed.Equals(listen);
+        return template == TestAddress.HostPlaceholder ? test.HasHost(url.Host) : test.IsAt(url.Host, url.Port);
     }
 
     [GeneratedRegex(@"\A[A-Za-z_][A-Za-z0-9_]*\z")]

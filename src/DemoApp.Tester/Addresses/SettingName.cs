@@ -16,16 +16,63 @@ internal sealed partial record SettingName(string Key)
     /// <summary>Whether it ends in a word for an address, or is called Redis or Valkey itself.</summary>
     public bool NamesAddress => AddressWord().IsMatch(Name) || RedisKey().IsMatch(Name);
 
+    public bool NamesUrlOrSocket => UrlOrSocketWord().IsMatch(Name);
+
+    /// <summary>Whether any value under it is meant to lead to Redis, whatever its form.</summary>
+    public bool PromisesRedis => NamesRedis && (IsConnectionString || AddressWord().IsMatch(Name) || NamesUrlOrSocket);
+
+    public bool EndsInHost => NamesAddress && HostWord().IsMatch(Key);
+
     /// <summary>Whether it is for a name or a secret, which stays even if it looks like <c>host:port</c>.</summary>
     public bool NamesText => TextWord().IsMatch(Name) && !NamesAddress && !IsConnectionString;
 
     /// <summary>How the keys for the same server begin, such as <c>Redis:</c> for <c>Redis:Host</c>; null if it has none.</summary>
     public string? Prefix => AddressWord().Match(Name) is { Success: true } word ? Name[..word.Index] : null;
 
-    /// <summary>The same for the list that it is in, such as <c>Redis:</c> for <c>Redis:Hosts:0:Host</c>.</summary>
-    public string? ListPrefix => Prefix is [.. var item, ':'] && Index().IsMatch(item) ? new SettingName(item).Prefix : null;
+    /// <summary>Its list of servers, such as <c>Redis:Hosts</c> for <c>Redis:Hosts:0:Host</c>; null if it is in none.</summary>
+    public string? List
+    {
+        get
+        {
+            if (IsListItem)
+            {
+                return Name;
+            }
+            var item = new SettingName(Prefix?.TrimEnd(':') ?? "");
+            return item is { IsListItem: true, Prefix: not null } ? item.Name : null;
+        }
+    }
+
+    /// <summary>How the keys for its credentials, TLS and database may begin. Without a prefix, the variable USER would count.</summary>
+    public IEnumerable<string> SiblingPrefixes => FindSiblingPrefixes()
+        .Where(prefix => prefix != "" && !prefix.Equals("ConnectionStrings:", StringComparison.OrdinalIgnoreCase)).Distinct();
 
     private string Name => Index().Replace(Key, "");
+
+    private List<string> FindSiblingPrefixes()
+    {
+        if (Prefix is { } prefix)
+        {
+            return [prefix, new SettingName(List ?? "").Prefix ?? ""];
+        }
+        if (UrlOrSocketWord().Match(Name) is { Success: true } word)
+        {
+            return [Name[..word.Index]];
+        }
+        List<string> prefixes = [Name, $"{Name}_"];
+        // The section of App:Redis is about more than Redis, and so is the first word of CELERY_BROKER.
+        var section = Name[..(Name.LastIndexOf(':') + 1)];
+        if (!RedisWord().IsMatch(Name[section.Length..]))
+        {
+            prefixes.Add(section);
+        }
+        var firstWords = Name[..(Name.LastIndexOf('_') + 1)];
+        if (RedisWord().IsMatch(firstWords))
+        {
+            prefixes.Add(firstWords);
+        }
+        return prefixes;
+    }
 
     [GeneratedRegex(@":\d+\z")]
     private static partial Regex Index();
@@ -44,6 +91,12 @@ internal sealed partial record SettingName(string Key)
     [GeneratedRegex(
         WordStart + @"(?i:(?<!(ssl|tls)_?)(host(_?name)?|server|end_?point|addr(ess(es)?)?|configuration|connection_?string)s?)\z")]
     private static partial Regex AddressWord();
+
+    [GeneratedRegex(WordStart + @"(?i:ur[li]s?|socket)\z")]
+    private static partial Regex UrlOrSocketWord();
+
+    [GeneratedRegex(@"host(_?name)?\z", RegexOptions.IgnoreCase)]
+    private static partial Regex HostWord();
 
     [GeneratedRegex(
         "((?i:password|secret|token|key|name|prefix)|" + WordStart + @"(?i:pass|pwd|auth|user|channel|queue|stream|image|tag))[sS]?\z")]

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using DemoApp.Common;
 
 namespace DemoApp.Tester.Addresses;
 
@@ -23,7 +24,7 @@ internal sealed partial record SiblingKey(string Key, SiblingKind Kind, string V
             return null;
         }
         var groups = Ending().Match(key[prefix.Length..]).Groups;
-        return Enum.GetValues<SiblingKind>().Where(kind => groups[$"{kind}"].Success)
+        return Enum.GetValues<SiblingKind>().Where(kind => groups[$"{kind}"].Success && CanHave(kind, value))
             .Select(kind => new SiblingKey(key, kind, value)).FirstOrDefault();
     }
 
@@ -37,6 +38,10 @@ internal sealed partial record SiblingKey(string Key, SiblingKind Kind, string V
         SiblingKind.Database => $"{address.Server.Database}",
         _ => "",
     };
+
+    /// <summary>A section may also have the name of a SQL database, or the URL of a service called Auth.</summary>
+    private static bool CanHave(SiblingKind kind, string value) =>
+        kind == SiblingKind.Database ? int.TryParse(value, out _) : !RedisUrl.HasScheme(value);
 
     [GeneratedRegex(
         @"\A((?<Tls>((use|enable)_?)?(ssl|tls)(_?enabled)?|(ssl|tls):enabled)|(?<TlsHost>(ssl|tls)_?host)|(?<User>user(_?name)?)"

@@ -10,12 +10,13 @@ internal sealed partial record TestAddress(AppTestOptions Options, string Host, 
     public const string UrlPlaceholder = "{url}", UrlsPlaceholder = "{urls}";
     public const string AddressPlaceholder = "{address}", EndpointsPlaceholder = "{endpoints}";
     public const string HostPlaceholder = "{host}", PortPlaceholder = "{port}";
+    public const string EndpointTemplate = $"{HostPlaceholder}:{PortPlaceholder}";
 
     /// <summary>Has the credentials and the database.</summary>
     public RedisUrl Server => Options.Redis ?? new(Host, Ports[0], Password: Options.Password);
 
     /// <summary>A worker has its own port, and also reaches the test at <c>--port</c>.</summary>
-    public IEnumerable<int> AllPorts => Options.Port is { } port ? Ports.Append(port) : Ports;
+    public TestListener Listener => new(Options.Listen, Options.Port is { } port ? [.. Ports, port] : Ports);
 
     private string Endpoints => string.Join(',', Ports.Select(port => $"{Host}:{port}"));
 
@@ -26,6 +27,17 @@ internal sealed partial record TestAddress(AppTestOptions Options, string Host, 
     /// <summary>Returns the address as the output shows it.</summary>
     public TestAddress WithoutPassword() =>
         Server.Password is null ? this : this with { Options = Options with { Redis = Server with { Password = Passwords.Mask } } };
+
+    /// <summary>
+    /// Returns the address that stands in for a value of the user's. StackExchange.Redis leaves a demoted primary only behind a host
+    /// name, and without Sentinels. So in that library's formats, a name is replaced by a name.
+    /// </summary>
+    public TestAddress StandInFor(string? own, string template)
+    {
+        var isLibrarysFormat = template == EndpointTemplate || template.Contains(AddressPlaceholder, StringComparison.Ordinal);
+        var needsName = isLibrarysFormat && !Options.UsesSentinel && AddressValue.Parse(own ?? "") is { HasHostName: true };
+        return needsName && TestListener.IncludesLocalhost(Options.Listen) ? this with { Host = TestListener.Localhost } : this;
+    }
 
     /// <summary>Replaces the placeholders, and adds to each the user's options that suit its form.</summary>
     public string Fill(string template, IReadOnlyList<ClientOption> own) => Placeholder().Replace(template, placeholder =>

@@ -3,14 +3,16 @@ namespace DemoApp.Tester.Addresses;
 /// <summary>The address variables that every command gets, whatever its settings are.</summary>
 internal static class UsualVariables
 {
-    /// <summary>It is set with <c>--sentinel</c>, and removed without.</summary>
+    public const string Prefix = "REDIS_", Port = "REDIS_PORT";
+
+    /// <summary>It is set with <c>--sentinel</c>, and removed or emptied without.</summary>
     public const string Sentinels = "REDIS_SENTINELS";
 
     private static readonly KeyValuePair<string, string>[] All =
     [
         new("REDIS_URL", TestAddress.UrlPlaceholder),
         new("REDIS_HOST", TestAddress.HostPlaceholder),
-        new("REDIS_PORT", TestAddress.PortPlaceholder),
+        new(Port, TestAddress.PortPlaceholder),
         new("REDIS_URLS", TestAddress.UrlsPlaceholder),
         new("ConnectionStrings__redis", TestAddress.AddressPlaceholder),
         new(Sentinels, TestAddress.EndpointsPlaceholder),

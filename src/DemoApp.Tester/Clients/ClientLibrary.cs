@@ -40,7 +40,9 @@ internal sealed record ClientLibrary(string Reported, string Name, string Timeou
             ColdStart = "abortConnect=false",
             // Version 4 waits out three attempts of 5 s before its first connect throws.
             ColdStartOutage = TimeSpan.FromSeconds(20),
-            ReadOnly = "ConfigCheckSeconds = 1 with the hosted service LeaveReplica",
+            ReadOnly = "version 4 and a host name",
+            ReadOnlyNote = "The test gives you a name if your own connection string has one.\n"
+                + "With an IP address or version 3, use ConfigCheckSeconds = 1 with the hosted service LeaveReplica.",
             TimeoutChecks = "HeartbeatInterval = TimeSpan.FromMilliseconds(100)",
             Fallback = "In a .NET cache, HybridCache does that, and IDistributedCache does not.",
             Page = "docs/aspnet-core.md",
@@ -65,6 +67,7 @@ internal sealed record ClientLibrary(string Reported, string Name, string Timeou
             DeadConnections: $"createClientPool({{ {NodeTimeout} }}, {{ maximum: 10, acquireTimeout: 500 }})")
         {
             Multiplexes = true,
+            DeadConnectionsNote = "Use a pool only for your own calls. A library that expects a client may hang on it, as Keyv does.",
             Sentinel = new(null, null, "sentinelClientOptions: { pingInterval: 500, socket: { socketTimeout: 1000 } }", null),
         },
         new("redis-py", "redis-py",
@@ -97,6 +100,12 @@ internal sealed record ClientLibrary(string Reported, string Name, string Timeou
 
     /// <summary>Makes it reconnect when its server has become a replica; null if it has no such setting.</summary>
     public string? ReadOnly { get; private init; }
+
+    /// <summary>Sentences for those whom <see cref="ReadOnly"/> does not help; null if it helps everybody.</summary>
+    public string? ReadOnlyNote { get; private init; }
+
+    /// <summary>The same for <see cref="DeadConnections"/>.</summary>
+    public string? DeadConnectionsNote { get; private init; }
 
     /// <summary>Lets the application start while Redis is down; null if it has no such setting.</summary>
     public string? ColdStart { get; private init; }

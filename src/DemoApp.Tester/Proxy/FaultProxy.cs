@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
+using DemoApp.Tester.Addresses;
 using DemoApp.Tester.Servers;
 using DemoApp.Tester.Wire;
 
@@ -13,6 +14,7 @@ internal sealed class FaultProxy(
     TimeProvider time) : IAsyncDisposable
 {
     private static readonly TimeSpan PortTimeout = TimeSpan.FromSeconds(5), RetryDelay = TimeSpan.FromMilliseconds(50);
+    private static readonly bool HasIPv6Loopback = CanBindIPv6Loopback();
 
     private readonly Lock gate = new();
     private readonly Dictionary<ProxyConnection, Task> connections = [];
@@ -69,10 +71,11 @@ internal sealed class FaultProxy(
     /// <exception cref="AppTestException">Another program keeps the port.</exception>
     public async Task SetModeAsync(ProxyMode mode, CancellationToken ct = default)
     {
-        Socket[] opened = [];
+        Socket[][] opened = [];
         if (mode != ProxyMode.Refusing && listeners is [])
         {
-            opened = listeners = await Task.WhenAll(WorkerPorts.Prepend(Port).Select(port => ListenAsync(new(address.Address, port), ct)));
+            opened = await Task.WhenAll(WorkerPorts.Prepend(Port).Select(port => ListenAsync(port, ct)));
+            listeners = [.. opened.SelectMany(sockets => sockets)];
         }
         lock (gate)
         {
@@ -87,9 +90,9 @@ internal sealed class FaultProxy(
                 connection.Enter(mode);
             }
         }
-        foreach (var (worker, listener) in opened.Index())
+        foreach (var (worker, sockets) in opened.Index())
         {
-            _ = AcceptAsync(listener, worker);
+            Array.ForEach(sockets, listener => _ = AcceptAsync(listener, worker));
         }
     }
 
@@ -125,11 +128,34 @@ internal sealed class FaultProxy(
         }
     }
 
+    /// <summary>A container may have IPv6 without this address.</summary>
+    private static bool CanBindIPv6Loopback()
+    {
+        try
+        {
+            using var socket = new Socket(AddressFamily.InterNetworkV6, SocketType.Stream, ProtocolType.Tcp);
+            socket.Bind(new IPEndPoint(IPAddress.IPv6Loopback, 0));
+            return true;
+        }
+        catch (SocketException)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>A client may try ::1 first for localhost. Windows takes seconds to refuse that, and another Redis may be there.</summary>
+    private async Task<Socket[]> ListenAsync(int port, CancellationToken ct)
+    {
+        var needsIPv6 = HasIPv6Loopback && TestListener.IncludesLocalhost(address.Address);
+        IPAddress[] hosts = needsIPv6 ? [address.Address, IPAddress.IPv6Loopback] : [address.Address];
+        return await Task.WhenAll(hosts.Select(host => ListenAsync(new IPEndPoint(host, port), ct)));
+    }
+
     private async Task<Socket> ListenAsync(IPEndPoint endpoint, CancellationToken ct)
     {
         for (var deadline = log.Now + PortTimeout; ; await Task.Delay(RetryDelay, time, ct))
         {
-            var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+            var socket = new Socket(endpoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
             try
             {
                 socket.Bind(endpoint);

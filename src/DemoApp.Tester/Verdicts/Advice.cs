@@ -229,6 +229,11 @@ internal sealed class Advice(Observation seen)
 
     private string ForDeadWorker(Recovery late)
     {
+        if (settings.FrameworkWithoutDeadWorker is { } framework)
+        {
+            return $"No setting of {framework} is known that makes its worker notice a dead connection in time.\n"
+                + "To accept that, leave dead-connections out of --scenario.";
+        }
         var needed = late.Expectation!.BlocksFor > seen.BackWithin / 2
             ? "To notice a dead connection in time, a worker must block for at most 2 s, and reconnect if the reply is 1 s overdue."
             : "To notice a dead connection in time, a worker must reconnect as soon as a reply is 1 s overdue.";

@@ -22,14 +22,17 @@ internal sealed class ProvedSettings(Observation seen)
 
     public string? Reconnect => Choose(Library.Reconnect, framework?.Reconnect);
 
-    public string? DeadConnection =>
-        AddUnseenOptions(Choose(UnlessInPlace(Library.DeadConnections), hasTimeout ? null : framework?.Timeout));
+    public string? DeadConnection => AddUnseenOptions(
+        Choose(UnlessInPlace(Library.DeadConnections), hasTimeout ? null : framework?.Timeout, note: Library.DeadConnectionsNote));
+
+    /// <summary>The framework's name, if it runs the worker's loop and no setting is known that finds a dead connection there.</summary>
+    public string? FrameworkWithoutDeadWorker => framework is { DeadConnections: null } ? framework.Name : null;
 
     public string? DeadWorker => Choose(null, framework?.DeadConnections);
 
     public string? DeadSubscriber => AddUnseenOptions(Choose(Library.Subscriber, framework?.DeadConnections));
 
-    public string? ReadOnly => Choose(Library.ReadOnly);
+    public string? ReadOnly => Choose(Library.ReadOnly, note: Library.ReadOnlyNote);
 
     public string? ColdStart => AddUnseenOptions(Choose(Library.ColdStart));
 
@@ -59,7 +62,8 @@ internal sealed class ProvedSettings(Observation seen)
         return $"{advice}\nThe test has replaced your address without seeing it. If it has options, repeat them in --env '{variable}'.";
     }
 
-    private string? Choose(string? forClient, string? forFramework = null, string? onSentinel = null)
+    /// <param name="note">Follows <paramref name="forClient"/>.</param>
+    private string? Choose(string? forClient, string? forFramework = null, string? onSentinel = null, string? note = null)
     {
         if (seen.Options.MaxWait < Defaults.MaxWait || seen.Options.BackWithin < Defaults.BackWithin)
         {
@@ -80,11 +84,17 @@ internal sealed class ProvedSettings(Observation seen)
             return null;
         }
         var setting = seen.Options.UsesSentinel ? onSentinel : forClient;
-        return setting is null ? null : Describe(setting);
+        return setting is null ? null : Describe(setting, note);
     }
 
     /// <summary>The wire does not show a client's options, and the page's reader may have set them already.</summary>
-    private string Describe(string setting) => Library.Page is { } page
-        ? $"In {Library.Name}, check that you use {setting}.\n{page} shows where that goes."
-        : $"In {Library.Name}, use {setting}. A framework on top may spell that differently.";
+    private string Describe(string setting, string? note)
+    {
+        if (Library.Page is not { } page)
+        {
+            return $"In {Library.Name}, use {setting}. {note ?? "A framework on top may spell that differently."}";
+        }
+        string?[] lines = [$"In {Library.Name}, check that you use {setting}.", note, $"{page} shows where that goes."];
+        return string.Join('\n', lines.OfType<string>());
+    }
 }

@@ -33,10 +33,10 @@ internal sealed class TestCommand : CliCommand
           {Example}
 
         The command after -- gets REDIS_URL, REDIS_HOST, REDIS_PORT, REDIS_URLS (all clusters) and
-        ConnectionStrings__redis in its environment. Every other address of Redis in your environment, appsettings
-        files or user secrets is replaced too. They all keep your timeouts and retries. The test stops at a setting
-        that may be Redis, and on Linux at a connection to another Redis. For lag-aware health checks the command
-        also gets REDIS_API_URLS, REDIS_API_USER, REDIS_API_PASSWORD and REDIS_API_CA_FILE.
+        ConnectionStrings__redis in its environment. Every other address of Redis in your environment, .env files,
+        appsettings files or user secrets is replaced too. They all keep your timeouts and retries. The test stops at a
+        setting that may be Redis, and on Linux at a connection to another Redis. For lag-aware health checks the
+        command also gets REDIS_API_URLS, REDIS_API_USER, REDIS_API_PASSWORD and REDIS_API_CA_FILE.
         Without a command or a worker, the test attaches to a running application that uses Redis at --port.
 
         The application

@@ -1,3 +1,6 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Text.RegularExpressions;
 using DemoApp.EndToEnd.Deployment.Own;
 using DemoApp.EndToEnd.Running;
 using Xunit;
@@ -41,7 +44,7 @@ public sealed class AddressTests : IDisposable
             "--url", test.Url, "--url", $"{test.Url}/items", "--", Python, "-c", Service, "REDIS_URL", own.Address);
 
         Assert.True(answer.ExitCode == 2, answer.Output + answer.Error);
-        Assert.Matches($"(?s)is connected to {own.Address}, .*--allow {own.Address}", answer.Error);
+        Assert.Matches($"(?s)is connected to {own.Address}, .*add --port {own.Address.Split(':')[1]}.*--allow {own.Address}", answer.Error);
         Assert.Equal("1\n\n", (await own.CallAsync("MGET", "/cart", "/cart/items")).Output);
     }
 
@@ -80,6 +83,35 @@ public sealed class AddressTests : IDisposable
         Assert.True(answer.ExitCode == 0, answer.Output + answer.Error);
         Assert.Equal(ownKeys, (await own.CallAsync("DBSIZE")).Output.Trim());
         Assert.All(files.Select(File.ReadAllText).Append(answer.Output), text => Assert.Contains(line, text, StringComparison.Ordinal));
+    }
+
+    /// <summary>The second server is no Redis process and has no usual port, like a port forward. Only the file gives it away.</summary>
+    [Theory]
+    [InlineData("false", 0)]
+    [InlineData("true", 2)]
+    public async Task SecondAddress_InDotEnv_IsReplaced_AndGuardedIfALoaderOverwritesIt(string overwrites, int exitCode)
+    {
+        const string service = """
+            const file = util.parseEnv(fs.readFileSync(".env", "utf8"));
+            const url = new URL(process.argv[1] === "true" ? file.BROKER_URL : process.env.BROKER_URL);
+            (function connect() {
+              const socket = net.connect(url.port, url.hostname).resume().on("error", () => {});
+              const timer = setInterval(() => socket.write("*2\r\n$4\r\nINCR\r\n$4\r\njobs\r\n"), 100);
+              socket.on("close", () => setTimeout(connect, 100, clearInterval(timer)));
+            })();
+            """;
+        using var forward = new TcpListener(IPAddress.Loopback, FreePort.Next());
+        forward.Start();
+        File.WriteAllText(PathOf(".env"), $"API_KEY=s3cret\r\nBROKER_URL=\"redis://:s3cret@{forward.LocalEndpoint}\"\r\n");
+        test.Environment["SERVICE"] = service;
+        var command = $"cd {folder.FullName} && exec {PathTools.Find("node")} --env-file=.env -e \"$SERVICE\" {overwrites}";
+
+        var answer = await test.RunAsync([.. OneScenario, "--", "sh", "-c", command]);
+
+        Assert.True(answer.ExitCode == exitCode, answer.Output + answer.Error);
+        Assert.Equal(exitCode == 2, forward.Pending());
+        Assert.Equal(exitCode == 2, Regex.IsMatch(answer.Error, $"connected to {forward.LocalEndpoint}, .*\n.*loader that overwrites"));
+        Assert.DoesNotContain("s3cret", answer.Output + answer.Error, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -134,7 +166,7 @@ public sealed class AddressTests : IDisposable
 
         var answer = await test.RunAsync("--", "sh", "-c", $"cd {folder.FullName}; echo $ConnectionStrings__redis >seen");
 
-        Assert.Matches($@"^127\.0\.0\.1:\d+,keepAlive={keepAlive}$", File.ReadAllText(PathOf("seen")));
+        Assert.Matches($@"^localhost:\d+,keepAlive={keepAlive}$", File.ReadAllText(PathOf("seen")));
         Assert.Contains(line, answer.Output, StringComparison.Ordinal);
 
         void Write(string file, string text) => File.WriteAllText(PathOf(file), text);
