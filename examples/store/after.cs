@@ -1,7 +1,6 @@
 #!/usr/bin/env dotnet
 #:sdk Microsoft.NET.Sdk.Web
 #:package StackExchange.Redis
-#:include LeaveReplica.cs
 
 using StackExchange.Redis;
 
@@ -13,10 +12,8 @@ options.ReconnectRetryPolicy = new LinearRetry(500);
 options.ConnectRetry = 1;
 options.ConnectTimeout = 1000;
 options.AbortOnConnectFail = false;
-options.ConfigCheckSeconds = 1;
 IConnectionMultiplexer connection = await ConnectionMultiplexer.ConnectAsync(options);
 builder.Services.AddSingleton(connection);
-builder.Services.AddHostedService<LeaveReplica>();
 
 var app = builder.Build();
 app.MapPost("/orders/{id}", (string id, IConnectionMultiplexer redis) => redis.GetDatabase().SetAddAsync("orders", id));

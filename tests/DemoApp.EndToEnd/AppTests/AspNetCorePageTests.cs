@@ -10,7 +10,7 @@ public sealed class AspNetCorePageTests(SideBySide runs)
 {
     private const string Defaults = "outage,node-failure,dead-connections";
     private const string AllForOneAddress = $"{Defaults},slow,readonly,restart,cold-start,demotion";
-    private const string LeaveReplica = "check that you use ConfigCheckSeconds = 1 with the hosted service LeaveReplica.";
+    private const string LeaveReplica = "With an IP address or version 3, use ConfigCheckSeconds = 1 with the hosted service LeaveReplica.";
 
     [Theory]
     [InlineData("docs/aspnet-core.md")]
@@ -83,6 +83,11 @@ public sealed class AspNetCorePageTests(SideBySide runs)
             "cache/sessions" => ["-X", "POST", "--url", $"{address}/cart/{{id}}"],
             _ => ["--must-serve", "--url", $"{address}/products/{{n}}"],
         };
+        // The others get an IP address, at which only LeaveReplica leaves a replica.
+        if (example == "store/after")
+        {
+            test.Environment["ConnectionStrings__redis"] = "localhost:6379";
+        }
         var scenarios = example switch
         {
             "cache/before" => "outage",

@@ -34,7 +34,8 @@ public sealed partial class AspNetCoreDocumentTests
     public void Advice_ThatLeadsToThePage_IsInItsCode()
     {
         var (library, code) = (ClientLibrary.Find("SE.Redis"), string.Concat(Code().Matches(Page).Select(block => block.Value)));
-        string[] settings = [library.TimeoutChecks!, library.Reconnect, .. library.ReadOnly!.Split(" with the hosted service ")];
+        var leaveReplica = library.ReadOnlyNote!.Split(", use ")[^1].TrimEnd('.').Split(" with the hosted service ");
+        string[] settings = [library.TimeoutChecks!, library.Reconnect, .. leaveReplica];
 
         Assert.Equal(Page, Read(library.Page!));
         Assert.All(settings, setting => Assert.Contains(setting, code, StringComparison.Ordinal));
