@@ -106,7 +106,7 @@ public sealed class AddressTests : IDisposable
         test.Environment["SERVICE"] = service;
         var command = $"cd {folder.FullName} && exec {PathTools.Find("node")} --env-file=.env -e \"$SERVICE\" {overwrites}";
 
-        var answer = await test.RunAsync([.. OneScenario, "--", "sh", "-c", command]);
+        var answer = await test.RunAsync("--scenario", "node-failure", "--back-within", "60s", "--", "sh", "-c", command);
 
         Assert.True(answer.ExitCode == exitCode, answer.Output + answer.Error);
         Assert.Equal(exitCode == 2, forward.Pending());

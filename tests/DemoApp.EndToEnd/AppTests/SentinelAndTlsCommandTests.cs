@@ -20,8 +20,10 @@ public sealed class SentinelAndTlsCommandTests : IDisposable
     [InlineData("node")]
     [InlineData("python")]
     [InlineData("dotnet")]
-    public async Task Service_TrustsTheProxy_ByItsEnvironmentAlone(string runtime)
+    [InlineData("dotnet", "localhost:6379")]
+    public async Task Service_TrustsTheProxy_ByItsEnvironmentAlone(string runtime, string ownAddress = "")
     {
+        test.Environment["ConnectionStrings__redis"] = ownAddress;
         test.Environment["TRUTH"] = Path.Combine(folder.FullName, "log");
         string[] command = runtime switch
         {
