@@ -60,11 +60,12 @@ public sealed class LabControl
     }
 
     /// <summary>Moves the objects towards the checkpoint. Call it until nothing is pending.</summary>
+    /// <param name="keepsFailover">Whether the routes and the federation stay, because a shop may still depend on them.</param>
     /// <returns>The objects that are pending, each as cluster and path; null if there is no checkpoint with this id.</returns>
-    public async Task<IReadOnlyList<string>?> RestoreCheckpointAsync(string id, CancellationToken ct)
+    public async Task<IReadOnlyList<string>?> RestoreCheckpointAsync(string id, bool keepsFailover, CancellationToken ct)
     {
         await clusters.Ready.WaitAsync(ct);
-        var pending = await Task.WhenAll(clusters.All.Select(cluster => cluster.RestoreAsync(id, ct)));
+        var pending = await Task.WhenAll(clusters.All.Select(cluster => cluster.RestoreAsync(id, keepsFailover, ct)));
         return pending.Contains(null) ? null : [.. pending.SelectMany(paths => paths!)];
     }
 

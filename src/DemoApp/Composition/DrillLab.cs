@@ -17,7 +17,8 @@ internal sealed class DrillLab(LabControl? control = null) : IDrillLab
 
     public bool SaveCheckpoint(string id) => Lab.SaveCheckpoint(id);
 
-    public Task<IReadOnlyList<string>?> RestoreCheckpointAsync(string id, CancellationToken ct) => Lab.RestoreCheckpointAsync(id, ct);
+    public Task<IReadOnlyList<string>?> RestoreCheckpointAsync(string id, bool keepsFailover, CancellationToken ct) =>
+        Lab.RestoreCheckpointAsync(id, keepsFailover, ct);
 
     public Task ClearHistoryAsync(CancellationToken ct) => Lab.ClearHistoryAsync(ct);
 }

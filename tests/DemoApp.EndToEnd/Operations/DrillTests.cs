@@ -52,6 +52,20 @@ public sealed class DrillTests
     }
 
     [Fact]
+    public async Task Incident_ThatItsFixHasSolved_IsCleanedUpWhileTheShopsServe()
+    {
+        await using var lab = await DemoProgram.StartAsync("0.02");
+        foreach (var incident in Incidents)
+        {
+            var drill = await PlayedDrill.BeginAsync(lab, incident.Number);
+
+            await drill.RunAsync(string.Join('\n', (await drill.HintsAsync())[2]!["commands"]!.AsArray()));
+
+            Assert.Equal("solved", (await drill.RestoredWithoutDowntimeAsync()).Status());
+        }
+    }
+
+    [Fact]
     public async Task Debrief_OfADatabaseWithTooManyKeys_SaysHowManyWereChecked()
     {
         await using var lab = await DemoProgram.StartAsync("0.02");
@@ -148,7 +162,7 @@ public sealed class DrillTests
         await drill.RunAsync(string.Join('\n', hints[1]!["commands"]!.AsArray()));
         await drill.RunAsync(incident.Workaround ?? string.Join('\n', hints[2]!["commands"]!.AsArray()));
 
-        var solved = await drill.EndedAsync();
+        var solved = await drill.RestoredWithoutDowntimeAsync();
         var debrief = solved["debrief"]!;
         Assert.Equal((incident.Number, "workedAround", "[]"), ((int)debrief["incident"]!, $"{debrief["outcome"]}", $"{debrief["damage"]}"));
         Assert.Contains(incident.Remaining, $"{debrief["remaining"]}", StringComparison.Ordinal);

@@ -64,6 +64,27 @@ internal sealed record PlayedDrill(DemoProgram Lab, string Id, string Broken)
         return ended;
     }
 
+    /// <summary>As <see cref="EndedAsync"/>, for a drill that gets solved. Both shops must serve throughout the restore.</summary>
+    public async Task<JsonNode> RestoredWithoutDowntimeAsync()
+    {
+        await UntilAsync(view => view.Status() != "running");
+        var ended = EndedAsync();
+        List<string> failures = [];
+        while (!ended.IsCompleted)
+        {
+            foreach (var cluster in Clusters)
+            {
+                if (await Lab.StatusAsync($"/sites/{cluster}") is not 200 and var status)
+                {
+                    failures.Add($"{cluster} {status}");
+                }
+            }
+            await Task.WhenAny(ended, Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, Ct));
+        }
+        Assert.Empty(failures);
+        return await ended;
+    }
+
     /// <summary>Takes all hints.</summary>
     public async Task<JsonArray> HintsAsync()
     {

@@ -93,7 +93,31 @@ public sealed class LabControlTests : IAsyncLifetime
         await client.CoreV1.DeleteNodeAsync("lab-node", cancellationToken: Ct);
         await WaitAsync(before, RestoreAsync);
 
-        Assert.Null(await Control.RestoreCheckpointAsync("another", Ct));
+        Assert.Null(await Control.RestoreCheckpointAsync("another", keepsFailover: false, Ct));
+    }
+
+    [Fact]
+    public async Task Checkpoint_LeavesTheFailover_UntilItIsAskedToTakeThatBackToo()
+    {
+        var before = await DescribeAsync();
+        Assert.True(Control.SaveCheckpoint("one"));
+        await client.CoreV1.PatchNodeAsync(Merge("""{"spec":{"unschedulable":true}}"""), "lab-node", cancellationToken: Ct);
+        await client.CoreV1.PatchNamespacedServiceAsync(
+            Merge("""{"metadata":{"labels":{"federation":"yes"}}}"""), "testdb", Namespace, cancellationToken: Ct);
+        await client.CoreV1.PatchNamespacedConfigMapAsync(
+            Merge("""{"data":{"service":"testdb-federated"}}"""), "demoapp-route", Namespace, cancellationToken: Ct);
+        await client.CoreV1.CreateNamespacedServiceAsync(
+            new() { Metadata = new() { Name = "testdb-federated" }, Spec = new() { Ports = [new() { Port = 1 }] } },
+            Namespace, cancellationToken: Ct);
+
+        await WaitAsync(0, async () => (await Control.RestoreCheckpointAsync("one", keepsFailover: true, Ct))!.Count);
+
+        var services = (await client.CoreV1.ListNamespacedServiceAsync(Namespace, cancellationToken: Ct)).Items;
+        var route = await client.CoreV1.ReadNamespacedConfigMapAsync("demoapp-route", Namespace, cancellationToken: Ct);
+        Assert.Equal("yes", services.Single(service => service.Name() == "testdb").GetLabel("federation"));
+        Assert.Contains(route.Data["service"], services.Select(service => service.Name()).Except(["testdb"]));
+        Assert.NotEqual(true, (await client.CoreV1.ReadNodeAsync("lab-node", cancellationToken: Ct)).Spec.Unschedulable);
+        await WaitAsync(before, RestoreAsync);
     }
 
     [Fact]
@@ -104,8 +128,8 @@ public sealed class LabControlTests : IAsyncLifetime
         string[] damage = ["""{"format":1,"id":"o""", """{"format":1,"id":"one","objects":{"api/v1/nodes/lab-node":null}}"""];
         await Task.WhenAll(files.Zip(damage, (file, text) => File.WriteAllTextAsync(file.FullName, text, Ct)));
 
-        Assert.Null(await Control.RestoreCheckpointAsync("one", Ct));
-        Assert.Null(await Control.RestoreCheckpointAsync("one", Ct));
+        Assert.Null(await Control.RestoreCheckpointAsync("one", keepsFailover: false, Ct));
+        Assert.Null(await Control.RestoreCheckpointAsync("one", keepsFailover: false, Ct));
 
         var copies = files.Select(file => Assert.Single(file.Directory!.GetFiles("checkpoint.json.damaged-*")));
         Assert.Equal(damage, copies.Select(copy => File.ReadAllText(copy.FullName)));
@@ -118,7 +142,8 @@ public sealed class LabControlTests : IAsyncLifetime
         Until.SeenAsync($"{expected}", read, (T actual) => Equals(expected, actual));
 
     private async Task<string> RestoreAsync() =>
-        await Control.RestoreCheckpointAsync("one", Ct) is [_, ..] pending ? string.Join(", ", pending) : await DescribeAsync();
+        await Control.RestoreCheckpointAsync("one", keepsFailover: false, Ct) is [_, ..] pending
+            ? string.Join(", ", pending) : await DescribeAsync();
 
     private async Task<string> DescribeAsync()
     {

@@ -36,12 +36,11 @@ internal sealed class FirstState(ClusterContext cluster, bool hasCalico, Func<Di
         var objects = JsonSerializer.Deserialize<Dictionary<string, JsonObject>>(firstObjects.Value)!;
         if (keepsOutage)
         {
-            Keep(RoutePath, ["data", "service"]);
-            Array.ForEach(FederationFields, field => Keep(ServicePath, field));
+            KeepFailoverFields(objects, current);
         }
         else if (keepsLabel)
         {
-            Keep(ServicePath, ["metadata", "labels", FederationLabel]);
+            Keep(objects, current, ServicePath, ["metadata", "labels", FederationLabel]);
         }
 
         var owners = new OwnerTree(current);
@@ -53,14 +52,6 @@ internal sealed class FirstState(ClusterContext cluster, bool hasCalico, Func<Di
 
         return new(objects, (path, item) => obstacles.GetValueOrDefault(path) ?? (keepsOutage ? null : ObstacleRules.FindInOutage(item)));
 
-        void Keep(string path, string[] field)
-        {
-            if (current.TryGetValue(path, out var item))
-            {
-                objects[path].CopyField(item, field);
-            }
-        }
-
         JsonObject WithFirstLabels(JsonObject pod, string owner, Dictionary<string, JsonObject> first)
         {
             var template = (first.GetValueOrDefault(owner) ?? current[owner])["spec"]?["template"]?["metadata"];
@@ -70,5 +61,27 @@ internal sealed class FirstState(ClusterContext cluster, bool hasCalico, Func<Di
             Array.ForEach(StatefulSetLabels, label => wanted.CopyField(pod, ["metadata", "labels", label]));
             return wanted;
         }
+    }
+
+    /// <summary>Returns a drill's baseline that leaves the shop's route, the federated Service and its label as they are.</summary>
+    public Baseline KeepFailover(Baseline baseline, IReadOnlyDictionary<string, JsonObject> current)
+    {
+        KeepFailoverFields(baseline.Objects, current);
+        return baseline with { WhyDelete = (path, item) => ObstacleRules.HasFederatedName(item) ? null : baseline.WhyDelete(path, item) };
+    }
+
+    private static void Keep(
+        IReadOnlyDictionary<string, JsonObject> wanted, IReadOnlyDictionary<string, JsonObject> current, string path, string[] field)
+    {
+        if (current.TryGetValue(path, out var item))
+        {
+            wanted.GetValueOrDefault(path)?.CopyField(item, field);
+        }
+    }
+
+    private void KeepFailoverFields(IReadOnlyDictionary<string, JsonObject> wanted, IReadOnlyDictionary<string, JsonObject> current)
+    {
+        Keep(wanted, current, RoutePath, ["data", "service"]);
+        Array.ForEach(FederationFields, field => Keep(wanted, current, ServicePath, field));
     }
 }

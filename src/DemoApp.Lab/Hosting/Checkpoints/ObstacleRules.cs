@@ -100,8 +100,11 @@ internal static class ObstacleRules
     private static bool Selects(JsonObject service, JsonObject pod) =>
         service["spec"]!["selector"]!.AsObject().All(label => pod.Label(label.Key) == $"{label.Value}");
 
-    private static bool IsFederatedService(JsonObject item) =>
-        (item.Kind(), item.Text("namespace"), item.Text("name")) == ("Service", KubeconfigFile.Namespace, "testdb-federated");
+    /// <summary>Whether it is the federated Service, or an object of the same name, such as the Endpoints that Calico writes.</summary>
+    public static bool HasFederatedName(JsonObject item) =>
+        (item.Text("namespace"), item.Text("name")) == (KubeconfigFile.Namespace, "testdb-federated");
+
+    private static bool IsFederatedService(JsonObject item) => item.Kind() == "Service" && HasFederatedName(item);
 
     private static bool CanFederate(JsonObject item)
     {

@@ -78,7 +78,7 @@ internal sealed class DrillRestore(
         await Task.Delay(steps.Interval, time, ct);
         try
         {
-            if (await UndoAsync(drill, keepsObjects, ct) is { } pending)
+            if (await UndoAsync(drill, keepsObjects, isRoundDue, ct) is { } pending)
             {
                 return StepProgress.Waits(pending);
             }
@@ -105,9 +105,10 @@ internal sealed class DrillRestore(
 
     /// <summary>Undoes what a reset does not know of. Without a checkpoint, that is only what incidents and their fixes change.</summary>
     /// <returns>What is still pending; null if nothing is.</returns>
-    private async Task<string?> UndoAsync(DrillRecord drill, bool keepsObjects, CancellationToken ct)
+    private async Task<string?> UndoAsync(DrillRecord drill, bool keepsObjects, bool isRoundDue, CancellationToken ct)
     {
-        var pending = keepsObjects ? null : await lab.RestoreCheckpointAsync(drill.Id, ct);
+        // A round takes a failover back only when the shop's own database serves, so that is left to it.
+        var pending = keepsObjects ? null : await lab.RestoreCheckpointAsync(drill.Id, keepsFailover: isRoundDue, ct);
         if (pending is [var first, ..])
         {
             return first;
