@@ -14,15 +14,15 @@ internal static class BoardCsv
         ("name", team => team.Name),
         ("reachable", team => team.Reachable ? "true" : "false"),
         ("step", team => team.LastStepTitle),
-        ("outage", team => team.Progress?.Outage?.Status),
-        ("downtimeSeconds", team => team.Progress?.Outage is { IsAbandoned: false } outage ? outage.DowntimeSeconds : null),
-        ("withoutKubectl", team => string.Join(' ', team.Progress?.Outage?.WithoutKubectl ?? [])),
-        ("drills", team => team.Progress?.Drills.Count),
-        ("hints", team => team.Progress?.Drills.Sum(drill => (long)drill.Hints)),
+        ("outage", team => team.Counted?.Outage?.Status),
+        ("downtimeSeconds", team => team.Counted?.Outage is { IsAbandoned: false } outage ? outage.DowntimeSeconds : null),
+        ("withoutKubectl", team => string.Join(' ', team.Counted?.Outage?.WithoutKubectl ?? [])),
+        ("drills", team => team.Counted?.Drills.Count),
+        ("hints", team => team.Counted?.Drills.Sum(drill => (long)drill.Hints)),
         ("drillSummary", team => team.DrillSummary),
         ("message", team => team.Message),
-        ("incidents", team => string.Join(' ', team.Progress?.Drills.Select(drill => drill.Incident) ?? [])),
-        ("skipped", team => string.Join(' ', FindSkipped(team.Progress))),
+        ("incidents", team => string.Join(' ', team.Counted?.Drills.Select(drill => drill.Incident) ?? [])),
+        ("skipped", team => string.Join(' ', FindSkipped(team.Counted))),
         .. TimedSteps.Select(CreateTimeColumn),
         ("report", FindReport),
         ("feedback", team => team.Feedback),
@@ -37,13 +37,13 @@ internal static class BoardCsv
     }
 
     private static (string, Func<BoardRow, object?>) CreateTimeColumn(string id) =>
-        ($"{id}Seconds", team => team.Progress?.Steps.FirstOrDefault(step => step.Id == id)?.Seconds);
+        ($"{id}Seconds", team => team.Counted?.Steps.FirstOrDefault(step => step.Id == id)?.Seconds);
 
     private static IEnumerable<string> FindSkipped(LabProgress? progress) =>
         progress?.Steps.TakeWhile(step => step.Id != progress.Step).Where(step => !step.IsDone).Select(step => step.Id) ?? [];
 
     private static string? FindReport(BoardRow team) =>
-        team.Progress?.Outage?.Report is { } id ? new Uri(team.Console, $"report/{Uri.EscapeDataString(id)}").AbsoluteUri : null;
+        team.Counted?.Outage?.Report is { } id ? new Uri(team.Console, $"report/{Uri.EscapeDataString(id)}").AbsoluteUri : null;
 
     private static string Format(object? value, CsvStyle style) => value is IFormattable number
         ? number.ToString(null, CultureInfo.InvariantCulture).Replace('.', style.Point)

@@ -39,10 +39,10 @@ internal sealed class BoardRow(string name, Uri console, TeamStatus status, Date
 
     public bool MayNeedHelp => HasWork && TimeOnStep >= StuckAfter && (HasStarted || AreOthersAhead);
 
-    /// <summary>Whether the row has the team's outage and drills. A lab that has gone keeps them for as long as they count.</summary>
-    public bool ShowsResults => Reachable || (CountsForClass && HasResults);
+    /// <summary>Whether the row has cells for the outage and the drills. A lab that has gone keeps them for as long as they count.</summary>
+    public bool ShowsResults => Reachable || Counted is { Outage: not null } or { Drills.Count: > 0 };
 
-    public bool ShowsOutage => ShowsResults && Progress?.Outage is { IsAbandoned: false };
+    public bool ShowsOutage => Counted?.Outage is { IsAbandoned: false };
 
     public LabProblem? Problem => Failure?.Problem;
 
@@ -57,13 +57,13 @@ internal sealed class BoardRow(string name, Uri console, TeamStatus status, Date
     }
 
     /// <summary>The ended drills in words, such as "repaired in 2:05; damaged in 4:10, 2 hints".</summary>
-    public string DrillSummary => string.Join("; ", Progress?.Drills.Select(Describe) ?? []);
+    public string DrillSummary => string.Join("; ", Counted?.Drills.Select(Describe) ?? []);
 
     /// <summary>What the team's guide says is still missing. Before the class, every row would say the same.</summary>
-    public string? Feedback => HasStarted && !IsStartingOver ? Current?.Feedback?.Text : null;
+    public string? Feedback => HasStarted && !IsStartingOver && Counted is not null ? Current?.Feedback?.Text : null;
 
     /// <summary>What became of the team's outage and drills, as far as the figures do not say it.</summary>
-    public string Results => Join(Progress?.Outage is { IsAbandoned: true } ? "Start over ended its outage." : null, DrillSummary);
+    public string Results => Join(Counted?.Outage is { IsAbandoned: true } ? "Start over ended its outage." : null, DrillSummary);
 
     /// <summary>The row's problem, and then its results. If the lab is unreachable, the row has those in a cell of their own.</summary>
     public string Note
@@ -87,10 +87,16 @@ internal sealed class BoardRow(string name, Uri console, TeamStatus status, Date
     internal DateTimeOffset? ForgetRequestedAt { get; init; }
 
     /// <summary>Where the team was at the last poll that succeeded. Null if none has.</summary>
-    internal string? LastStepTitle => Progress is not null && !HasStarted ? "Not started" : Progress?.StepTitle;
+    internal string? LastStepTitle => Progress switch
+    {
+        null => null,
+        _ when IsOldLab => "Old lab",
+        _ when !HasStarted => "Not started",
+        var progress => progress.StepTitle,
+    };
 
-    /// <summary>Whether the last progress is this team's, in this class.</summary>
-    internal bool CountsForClass => HasOwnProgress && !IsOldLab;
+    /// <summary>The last progress if it is this team's, in this class. The row, the headline, the charts and the CSV use only this.</summary>
+    internal LabProgress? Counted => HasOwnProgress && !IsOldLab ? Progress : null;
 
     /// <summary>What the test clients got in the team's repaired outage. Null until its report has that.</summary>
     internal LabWaits? Waits { get; init; }
@@ -99,15 +105,13 @@ internal sealed class BoardRow(string name, Uri console, TeamStatus status, Date
     internal bool AreOthersAhead { get; set; }
 
     /// <summary>Whether the team started three minutes ago or earlier.</summary>
-    internal bool IsUnderWay => CountsForClass && Current?.Steps.Skip(1).Sum(step => step.Seconds) >= StuckAfter.TotalSeconds;
+    internal bool IsUnderWay => Counted is not null && Current?.Steps.Skip(1).Sum(step => step.Seconds) >= StuckAfter.TotalSeconds;
 
     /// <summary>Whether the last progress is this team's. A wrong address in teams.json shows another team's twice.</summary>
     private bool HasOwnProgress => Progress?.BelongsTo(name) == true;
 
     /// <summary>Whether the lab is older than the request to replace it. A request whose reply was lost may have worked.</summary>
     private bool IsOldLab => HasOwnProgress && now - ForgetRequestedAt < Progress!.Age + PollAge;
-
-    private bool HasResults => Progress is { Outage: not null } or { Drills.Count: > 0 };
 
     private bool IsStartingOver => StartOver is { Status: StartOverStatus.Running };
 

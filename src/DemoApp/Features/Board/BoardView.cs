@@ -25,7 +25,7 @@ internal sealed class BoardView
 
     public string Headline => string.Join(' ', new[] { DescribeRepairs(), DescribeHelp(), DescribeGone() }.OfType<string>());
 
-    public ClassDebrief Debrief => ClassDebrief.From([.. Teams.Where(team => team.CountsForClass)]);
+    public ClassDebrief Debrief => ClassDebrief.From([.. Teams.Where(team => team.Counted is not null)]);
 
     /// <summary>The length of the one scale of all outages. One that was left running overnight is cut off, and shrinks no other.</summary>
     public double ScaleSeconds
@@ -33,7 +33,7 @@ internal sealed class BoardView
         get
         {
             var lengths = Teams.Where(team => team.ShowsOutage)
-                .Select(team => team.Progress!.Outage!.Bands.Select(band => band.To).Append(MinScaleSeconds).Max()).Order().ToList();
+                .Select(team => team.Counted!.Outage!.Bands.Select(band => band.To).Append(MinScaleSeconds).Max()).Order().ToList();
             if (lengths.Count == 0)
             {
                 return MinScaleSeconds;
@@ -50,12 +50,12 @@ internal sealed class BoardView
         {
             return Teams.Any(team => team.IsGone) ? null : "Connecting.";
         }
-        if (Teams.Any(team => team.Reachable) && !Teams.Any(team => team.HasStarted && team.CountsForClass))
+        if (Teams.Any(team => team.Reachable) && !Teams.Any(team => team is { HasStarted: true, Counted: not null }))
         {
             return "No team has started.";
         }
 
-        var repaired = Teams.Count(team => team is { CountsForClass: true, Progress.Outage.Status: "repaired" });
+        var repaired = Teams.Count(team => team is { Counted.Outage.Status: "repaired" });
         var teams = Teams.Count == 1 ? "team" : "teams";
         return repaired == 1
             ? $"1 of {Teams.Count} {teams} has repaired its cluster."

@@ -13,7 +13,7 @@ internal sealed record ClassDebrief(IReadOnlyList<Tally> Tallies, ClassWaits Wai
         return new([.. tallies], ClassWaits.From([.. teams.Select(team => team.Waits).OfType<LabWaits>()]));
 
         IEnumerable<LabPrediction> FindAskings(Question question) =>
-            teams.Select(team => team.Progress?.Predictions.FirstOrDefault(asked => asked.Id == question.Id)).OfType<LabPrediction>();
+            teams.Select(team => team.Counted?.Predictions.FirstOrDefault(asked => asked.Id == question.Id)).OfType<LabPrediction>();
     }
 }
 

@@ -9,15 +9,15 @@ namespace DemoApp.Features.Board;
 /// </summary>
 /// <param name="At">The lab's clock, which may differ from the board's.</param>
 /// <param name="IsWaiting">Whether the team has nothing to do on this step.</param>
-/// <param name="CreatedAt">When the lab was made. A lab of version 0.15.0 does not say.</param>
+/// <param name="CreatedAt">When the lab was made.</param>
 internal sealed record LabProgress(
     string Team, DateTimeOffset At, string Step, string StepTitle, DateTimeOffset Since, bool IsWaiting, IReadOnlyList<LabStep> Steps,
-    IReadOnlyList<LabDrill> Drills, IReadOnlyList<LabPrediction> Predictions, int? ShopStatus = null, LabOutage? Outage = null,
-    LabFeedback? Feedback = null, DateTimeOffset? CreatedAt = null) : IJsonOnDeserialized
+    IReadOnlyList<LabDrill> Drills, IReadOnlyList<LabPrediction> Predictions, DateTimeOffset CreatedAt, int? ShopStatus = null,
+    LabOutage? Outage = null, LabFeedback? Feedback = null) : IJsonOnDeserialized
 {
     private const int MaxSteps = 20, MaxDrills = 100, MaxBands = 2000, MaxPredictions = 20;
 
-    internal TimeSpan Age => At - CreatedAt ?? SumStepTimes();
+    internal TimeSpan Age => At - CreatedAt;
 
     public bool BelongsTo(string team) => Team.Equals(team, StringComparison.OrdinalIgnoreCase);
 
@@ -34,13 +34,6 @@ internal sealed record LabProgress(
 
     /// <summary>The serializer does not check the elements of a list for null.</summary>
     private static bool IsUsable(IReadOnlyList<object?> list, int maxCount) => list.Count <= maxCount && !list.Contains(null);
-
-    /// <summary>The times on a lab's steps add up to its age. The step after the last drill is not listed.</summary>
-    private TimeSpan SumStepTimes()
-    {
-        var listed = TimeSpan.FromSeconds(Steps.Sum(step => step.Seconds ?? 0));
-        return Steps.Any(step => step.Id == Step) ? listed : listed + (At - Since);
-    }
 }
 
 /// <param name="Seconds">All the time that the team has spent on the step.</param>

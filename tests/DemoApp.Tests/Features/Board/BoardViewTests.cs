@@ -11,7 +11,7 @@ public sealed class BoardViewTests
     /// <summary>The lab's clock is an hour ahead of the board's.</summary>
     private static readonly LabProgress Fresh = new(
         "x", Now.AddHours(1), "failOver", "Fail over", Since: Now.AddHours(1), IsWaiting: false, Steps: [], Drills: [],
-        Predictions: [], ShopStatus: 504);
+        Predictions: [], CreatedAt: Now, ShopStatus: 504);
 
     private static readonly LabException Silent = new(LabProblem.Silent, "The lab is silent.");
 
@@ -179,26 +179,32 @@ public sealed class BoardViewTests
     }
 
     [Theory]
-    [InlineData("failOver", 301, "Forget everything failed, so this is still the old lab.", 0)]
-    [InlineData("done", 241, "Forget everything failed, so this is still the old lab.", 0)]
-    [InlineData("failOver", 299, "", 1)]
-    public void LabOfVersion15_FiveMinutesAfterAFailedForget_CountsOnlyIfItIsYounger(string step, int seconds, string note, int counted)
+    [InlineData(true, 301, "a,true,Old lab,,,,,,,", 0)]
+    [InlineData(false, 301, "a,false,Old lab,,,,,,,", 0)]
+    [InlineData(true, 299, "a,true,Done,repaired,90,,1,2,", 1)]
+    [InlineData(false, 299, "a,false,Done,repaired,90,,1,2,", 1)]
+    public void Results_AfterAFailedForget_CountEverywhereOrNowhere(bool isReachable, int age, string csv, int counted)
     {
         var progress = Fresh with
         {
             Team = "a",
-            Step = step,
-            Since = Fresh.At.AddSeconds(-60),
-            Steps = [new("connect", "", true, 100), new("failOver", "", false, seconds - 100)],
+            Step = "done",
+            StepTitle = "Done",
+            CreatedAt = Fresh.At.AddSeconds(-age),
+            Outage = new("repaired", [new("Down", 0, 90)], [], DowntimeSeconds: 90),
+            Drills = [new("repaired", 2, 6, 125)],
             Predictions = [new("pods", Observed: "timesOut")],
         };
-
-        var row = new BoardRow("a", new("https://lab.example/"), new(Now, progress, null), Now)
+        var row = new BoardRow("a", new("https://lab.example/"), new(Now, progress, isReachable ? null : Silent), Now)
         {
             ForgetRequestedAt = Now.AddMinutes(-5),
         };
 
-        Assert.Equal((note, counted), (row.Note, new BoardView([row]).Debrief.Tallies[0].Decided));
+        var board = new BoardView([row]);
+
+        Assert.StartsWith(csv, BoardCsv.Compose(board, CsvStyle.Script).Split("\r\n")[1], StringComparison.Ordinal);
+        bool[] places = [row.ShowsOutage, row.Results is not "", board.Headline.StartsWith('1'), board.Debrief.Tallies[0].Decided == 1];
+        Assert.Equal(Enumerable.Repeat(counted == 1, 4), places);
     }
 
     [Theory]

@@ -82,7 +82,8 @@ public sealed class ClassDebriefTests
     private static BoardRow Row(string name, LabPrediction? prediction, string? lab = null)
     {
         var progress = new LabProgress(
-            lab ?? name, Now, "repair", "Repair", Now, IsWaiting: false, Steps: [], Drills: [], prediction is null ? [] : [prediction]);
+            lab ?? name, Now, "repair", "Repair", Now, IsWaiting: false, Steps: [], Drills: [], prediction is null ? [] : [prediction],
+            CreatedAt: Now);
         return new(name, new("https://lab.example/admin"), new(Now, progress, Failure: null), Now);
     }
 }

@@ -12,6 +12,7 @@ internal sealed class StubServer(WebApplication app, ConcurrentQueue<(string Pat
 {
     public const string Progress = """
         {"team": "team-1", "at": "2027-01-05T12:00:10Z", "step": "break", "stepTitle": "Break", "since": "2027-01-05T12:00:00Z",
+         "createdAt": "2027-01-05T12:00:00Z",
          "isWaiting": false, "steps": [], "drills": [], "predictions": [], "shopStatus": 200, "ofALaterVersion": 1}
         """;
 

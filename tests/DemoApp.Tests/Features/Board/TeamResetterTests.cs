@@ -116,7 +116,8 @@ public sealed class TeamResetterTests
         {
             "/api/v1/lab" => Results.StatusCode(502).ExecuteAsync(http),
             "/api/v1/me" => http.Response.WriteAsync("""{"presenter": true}"""),
-            _ => http.Response.WriteAsync($"{StubServer.Progress[..^1]}, {fields}}}"),
+            _ => http.Response.WriteAsync(
+                StubServer.Progress.Replace(""" "createdAt": "2027-01-05T12:00:00Z",""", $"{fields},", StringComparison.Ordinal)),
         });
         TeamEntry[] teams = [new() { Name = "team-1", Address = server.Address, Passcode = "passcode" }];
         var teamsFile = Path.Combine(folder.FullName, "teams.json");
