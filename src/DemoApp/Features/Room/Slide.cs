@@ -31,7 +31,7 @@ internal closed record Slide(string Id, string Name, Act Before)
         {
             When = IsDatabaseDown,
             Service = TestdbRoute.Own,
-            Client = connections => ExperimentClients.Timeout(connections[0]),
+            Client = connections => ExperimentClients.Defaults(connections[0]),
             StageWords = ExperimentWords.DescribeTimeout,
             PhoneWords = ExperimentWords.DescribeOwnTimeout,
             Desk = new("Add a timeout", "Now limit that wait, with one line of C#."),

@@ -1,8 +1,6 @@
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Room;
 using DemoApp.Features.Room.Experiments;
-using DemoApp.Features.Room.Questions;
 using static DemoApp.Features.TakeHome.Block;
 
 namespace DemoApp.Features.TakeHome;
@@ -22,6 +20,7 @@ internal static class TakeawaysDocument
     public static ImmutableArray<Block> Create(Ending? ending, ImmutableArray<Guess> guesses, OwnResults own, string? link)
     {
         var headlines = ending is { Takeaways.Length: 3 } ? ending.Takeaways : Takeaways.Usual;
+        var results = ReaderResults.Create(guesses, own);
         return
         [
             new Heading("With one Redis, set the client's timeouts"),
@@ -33,30 +32,20 @@ internal static class TakeawaysDocument
             new Code([new("redis-cli CLIENT PAUSE 10000", IsNew: false)]),
 
             new Heading($"1. {headlines[0]}"),
-            .. DescribeGuess(guesses, Question.Pods),
+            .. Observe(results.Pods),
             new Paragraph("Kubernetes only knows that a pod runs. To know whether the database works, ask the database, and wait at "
                 + "most 1,000 ms. This and the following code need StackExchange.Redis 4:"),
             new Code(ShownCode.ReadRegion("ping")),
 
             new Heading($"2. {headlines[1]}"),
-            .. Describe("With the library's defaults", own.Find(ExperimentSlide.Defaults)),
-            .. Describe("With a timeout", own.Find(ExperimentSlide.Timeout)),
-            new Paragraph("A silent database sends no error, so the caller has to stop waiting. With one Redis, the options above "
-                + "do that. The talk used Polly, because the next step builds on it. Key stands for any key of yours:"),
-            new Code(ExperimentSlide.Timeout.Code),
+            .. Observe(results.Timeouts),
+            new Paragraph("A silent database sends no error, so the caller has to stop waiting. The options above do that."),
 
             new Heading($"3. {headlines[2]}"),
-            .. DescribeGuess(guesses, Question.Connections),
-            .. Describe("Over your one connection", own.Find(ExperimentSlide.OneConnection)),
-            .. Describe("With hedging", own.Find(ExperimentSlide.Hedging)),
-            .. DescribeBatch("Over ten connections", own.Batches.GetValueOrDefault(ExperimentSlide.OneConnection)),
-            .. DescribeBatch("With hedging", own.Batches.GetValueOrDefault(ExperimentSlide.Hedging)),
+            .. Observe(results.Failover),
             new Paragraph("You can fail over only to a replica that already has your data, so set it up while all is well."),
             new Paragraph("Your client must also reach it. A Kubernetes Service chooses a database for each connection, and not for each "
-                + "request, so a connection to the silent one stays stuck. Open several connections, and let hedging send a slow request "
-                + "again over the next one. Use it only for a command that may run twice. Here, connections is an array of four "
-                + "Task<IDatabase>, each from its own ConnectionMultiplexer:"),
-            new Code(ExperimentSlide.Hedging.Code),
+                + "request, so a connection to the silent one stays stuck until the client gives it up."),
 
             .. DescribeProgram(),
             .. DescribeLink(link),
@@ -79,34 +68,5 @@ internal static class TakeawaysDocument
 
     private static Block[] DescribeLink(string? link) => link is null ? [] : [new Heading("The talk's materials"), new Link(link)];
 
-    private static Block[] DescribeGuess(ImmutableArray<Guess> guesses, Question question)
-    {
-        if (guesses.FirstOrDefault(guess => guess.Asked.Id == question.Id) is not { } guess)
-        {
-            return [];
-        }
-        var own = guess.Own is null ? "" : $" You predicted “{guess.Own.Text}”.";
-        return [new Observation($"The question was “{question.Text}”{own} {guess.Asked.Result}")];
-    }
-
-    private static Block[] DescribeBatch(string client, Sample? sample)
-    {
-        if (sample is null)
-        {
-            return [];
-        }
-        var outcomes = ExperimentWords.CreateLegend(sample).Select(legend => legend.Text);
-        return [new Observation($"{client}, you got {string.Join(", and ", outcomes)}.")];
-    }
-
-    private static Block[] Describe(string client, ExperimentResult? result) => result switch
-    {
-        null => [],
-        { Outcome: ExperimentOutcome.Replied } => [new Observation($"{client}, you got a reply after {result.Wait}.")],
-        _ => [new Observation($"{client}, you waited {result.Wait} for an error.")],
-    };
+    private static IEnumerable<Block> Observe(ImmutableArray<string> sentences) => sentences.Select(text => new Observation(text));
 }
-
-/// <param name="Asked">A question that the outage has decided.</param>
-/// <param name="Own">Null if the attendee has not answered it.</param>
-internal sealed record Guess(Prediction Asked, Answer? Own);

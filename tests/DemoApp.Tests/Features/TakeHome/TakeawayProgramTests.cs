@@ -61,7 +61,7 @@ public sealed class TakeawayProgramTests : IDisposable
     [CiTier]
     public async Task Options_LetAServiceStart_AndEndACall_WhileRedisIsSilent()
     {
-        var db = await OneRedis.ConnectAsync($"{silent.LocalEndpoint}");
+        var db = await ClientOptions.ConnectAsync(ClientOptions.Parse($"{silent.LocalEndpoint}"));
         await using var redis = db.Multiplexer;
 
         var error = await Assert.ThrowsAsync<RedisConnectionException>(() => db.StringGetAsync("key"));

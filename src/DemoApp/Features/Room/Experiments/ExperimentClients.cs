@@ -24,24 +24,6 @@ internal static class ExperimentClients
         #endregion
     };
 
-    public static ExperimentClient Timeout(Task<IDatabase> connected)
-    {
-        #region timeout
-        var pipeline = new ResiliencePipelineBuilder()
-            .AddTimeout(TimeSpan.FromSeconds(1)) // new
-            .Build();
-        #endregion
-        return async _ =>
-        {
-            // A replica that has started during the outage is still connecting.
-            var db = await pipeline.ExecuteAsync(async token => await connected.WaitAsync(token));
-            #region timeout
-            await pipeline.ExecuteAsync(token =>
-                db.Strings.GetAsync(Key, cancellationToken: token));
-            #endregion
-        };
-    }
-
     public static ExperimentClient OneConnection(IReadOnlyList<Task<IDatabase>> connections)
     {
         var pipeline = new ResiliencePipelineBuilder().AddTimeout(TimeSpan.FromSeconds(1)).Build();

@@ -5,41 +5,46 @@ internal static class ShownCode
 {
     private const string RegionStart = "#region ";
     private const string NewMark = " // new";
+    private const string Folder = "code/";
 
-    private static readonly ILookup<string, CodeLine> ByRegion = ReadRegions("ExperimentClients.cs").Concat(ReadRegions("OneRedis.cs"))
+    private static readonly ILookup<string, CodeLine> ByRegion = typeof(ShownCode).Assembly.GetManifestResourceNames()
+        .Where(name => name.StartsWith(Folder, StringComparison.Ordinal))
+        .SelectMany(name => ReadRegions(name[Folder.Length..]))
         .ToLookup(found => found.Region, found => found.Line);
 
-    /// <summary>Joins the regions of that name. A slide's regions have its id.</summary>
+    /// <summary>Joins the regions of that name, with the regions inside them. A slide's regions have its id.</summary>
     public static ImmutableArray<CodeLine> ReadRegion(string name) => [.. ByRegion[name]];
 
     public static ImmutableArray<CodeLine> ReadFile(string file) => [.. ReadLines(file).Select(line => new CodeLine(line, IsNew: false))];
 
     private static IEnumerable<(string Region, CodeLine Line)> ReadRegions(string file)
     {
-        string? region = null;
-        var indent = 0;
+        var open = new Stack<(string Name, int Indent)>();
         foreach (var line in ReadLines(file))
         {
             if (line.TrimStart().StartsWith(RegionStart, StringComparison.Ordinal))
             {
-                indent = line.IndexOf('#', StringComparison.Ordinal);
-                region = line[(indent + RegionStart.Length)..];
+                var indent = line.IndexOf('#', StringComparison.Ordinal);
+                open.Push((line[(indent + RegionStart.Length)..], indent));
             }
             else if (line.Trim() == "#endregion")
             {
-                region = null;
+                open.Pop();
             }
-            else if (region is not null)
+            else
             {
-                var text = line[indent..].Replace(NewMark, "", StringComparison.Ordinal);
-                yield return (region, new(text, IsNew: line.EndsWith(NewMark, StringComparison.Ordinal)));
+                foreach (var (name, indent) in open)
+                {
+                    var text = line[indent..].Replace(NewMark, "", StringComparison.Ordinal);
+                    yield return (name, new(text, IsNew: line.EndsWith(NewMark, StringComparison.Ordinal)));
+                }
             }
         }
     }
 
     private static IEnumerable<string> ReadLines(string file)
     {
-        using var source = new StreamReader(typeof(ShownCode).Assembly.GetManifestResourceStream($"code/{file}")!);
+        using var source = new StreamReader(typeof(ShownCode).Assembly.GetManifestResourceStream(Folder + file)!);
         while (source.ReadLine() is { } line)
         {
             yield return line;
