@@ -38,6 +38,12 @@ internal sealed record TestdbHealth(
     /// </summary>
     public bool Talks { get; init; }
 
+    /// <summary>
+    /// What the last probe's TCP connect got, which is Serving if it was accepted. It is null if that is not known, as behind a
+    /// port-forward, where DemoApp itself accepts the connection.
+    /// </summary>
+    internal TestdbStatus? Connect { get; init; }
+
     /// <summary>Whether the database rejects writes because it has reached its memory limit.</summary>
     public bool IsOutOfMemory { get; init; }
 

@@ -83,7 +83,7 @@ internal sealed partial class TestdbMonitor
             after = before with
             {
                 Status = status, Since = before.Status == status ? before.Since : now,
-                Latency = latency, Detail = detail, Talks = seen.Talks, Remedy = seen.Remedy,
+                Latency = latency, Detail = detail, Talks = seen.Talks, Remedy = seen.Remedy, Connect = FindConnect(route, seen),
                 NeverAnswered = before.NeverAnswered && !hasAnswered,
                 TunnelError = tunnelError, IsOutOfMemory = seen.IsOutOfMemory, ObservedAt = now,
                 RecentLatencies = latency is { } last ? [.. before.RecentLatencies.Add(last).TakeLast(TestdbHealth.RecentPings)] : [],
@@ -105,6 +105,15 @@ internal sealed partial class TestdbMonitor
 
     /// <summary>Withdraws the last result of a route whose probe keeps throwing.</summary>
     internal void MarkStale(TestdbRoute route) => Observe(route, new(TestdbStatus.Unknown, null, StaleDetail));
+
+    private TestdbStatus? FindConnect(TestdbRoute route, PingResult seen)
+    {
+        if (sites.First(site => site.Name == route.Site).Settings.UsesPortForward)
+        {
+            return null;
+        }
+        return seen.IsServing || seen.Talks || seen.Cut ? TestdbStatus.Serving : seen.Connect;
+    }
 
     private static partial class Log
     {

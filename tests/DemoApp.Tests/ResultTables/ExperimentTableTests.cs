@@ -15,23 +15,6 @@ public sealed class ExperimentTableTests
     [Fact]
     public void Phone_ForEachOutcome_SaysWhatTheTableSays() => Table.Check("experiment-phone.txt", DescribePhone);
 
-    [Fact]
-    public void Hedging_OnASlowMachine_DoesNotLeadAServedPhoneToTheSilentDatabase()
-    {
-        var store = new ResultStore("talk");
-        store.Add(ExperimentSlide.OneConnection, "served", new(ExperimentOutcome.Replied, 300), endedAt: 1);
-        store.Add(ExperimentSlide.OneConnection, "stuck", new(ExperimentOutcome.Failed, 1001), endedAt: 1);
-        foreach (var key in (string[])["served", "stuck", "new"])
-        {
-            store.Add(ExperimentSlide.Hedging, key, new(ExperimentOutcome.Replied, 400), endedAt: 2);
-        }
-
-        var sample = new Sample(store.List(ExperimentSlide.Hedging), Party.Phones);
-        var drawing = ExperimentWords.Describe(new(new(ExperimentSlide.Hedging, "a"), sample)).Connections!;
-
-        Assert.Equal((2, 1), (drawing.Stuck!.Count, drawing.Served!.Count));
-    }
-
     private static Field[] DescribeStage(string row)
     {
         var words = row.Split(' ');
@@ -62,7 +45,7 @@ public sealed class ExperimentTableTests
 
     private static string?[] DescribeDrawing(ConnectionsView drawing) =>
     [
-        DescribeGroup("stuck", drawing.Stuck), DescribeGroup("served", drawing.Served), drawing.Hedging, $"Service {drawing.Service}",
+        DescribeGroup("stuck", drawing.Stuck), DescribeGroup("served", drawing.Served), $"Service {drawing.Service}",
         drawing.Silent is { } silent ? $"silent {silent.Cluster}: {silent.Text}" : null,
         drawing.Serving is { } serving ? $"serving {serving.Cluster}: {serving.Text}" : null,
     ];
@@ -89,7 +72,11 @@ public sealed class ExperimentTableTests
     {
         var own = words.Where(word => word.StartsWith(prefix, StringComparison.Ordinal)).Select(word => word[prefix.Length..]).ToArray();
         var party = words.Contains("desk") ? Party.Desk : Party.Phones;
-        return new([.. own.SelectMany(ReadResults)], own.Contains("tests") ? Party.TestClients : party);
+        return new([.. own.SelectMany(ReadResults)], own.Contains("tests") ? Party.TestClients : party)
+        {
+            TookMs = own.Where(word => word.StartsWith("took=", StringComparison.Ordinal))
+                .Max(word => (double?)double.Parse(word["took=".Length..], CultureInfo.InvariantCulture)),
+        };
     }
 
     private static IEnumerable<ExperimentResult> ReadResults(string word)

@@ -32,18 +32,18 @@ public sealed class SlideTableTests
     }
 
     [Theory]
-    [InlineData("silent route=testdb-federated", "hedging")]
+    [InlineData("silent route=testdb-federated", "reconnect")]
     [InlineData("silent federated route=group", null)]
     public void Slide_AboutTheFederatedService_OutlastsItsEndpoints_ButNotItsRoute(string next, string? shown)
     {
         const string FailedOver = $"{Silent}, silent federated route=testdb-federated";
-        var story = StorySlides.Show(Play($"Repair; ; {FailedOver}"), "hedging");
+        var story = StorySlides.Show(Play($"Repair; ; {FailedOver}"), "reconnect");
 
         Assert.Equal(shown, StorySlides.Follow(story, Observe($"{FailedOver}, {next}")).Slide);
     }
 
     [Fact]
-    public void Slide_OfAnotherWait_IsNotShown() => Assert.Null(StorySlides.Show(Play("Break; ; ok"), "hedging").Slide);
+    public void Slide_OfAnotherWait_IsNotShown() => Assert.Null(StorySlides.Show(Play("Break; ; ok"), "reconnect").Slide);
 
     [Fact]
     public void Wait_WithoutSlidesOrAfterAFailedAct_HasNone()

@@ -41,7 +41,7 @@ export function createPresenter(hosts, handlers) {
       const focused = document.activeElement, wasFilled = focused?.matches(".button");
       desk?.show(model);
       (team ?? controls)?.show(model);
-      if (desk && controls && wasFilled) followFilled(focused, [desk.buttons.experiment, controls.button]);
+      if (desk && controls && wasFilled) followFilled(focused, [desk.buttons.experiment, desk.buttons.takeHome, controls.button]);
       rate.show(model.feed);
     },
     remove() {

@@ -4,7 +4,6 @@ using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Room.Experiments;
 using DemoApp.Features.Room.Questions;
 using DemoApp.Redis;
-using StackExchange.Redis;
 
 namespace DemoApp.Features.Room;
 
@@ -22,39 +21,42 @@ internal closed record Slide(string Id, string Name, Act Before)
         new ExperimentSlide("defaults", "the library's defaults", Act.Federate, "A test call with the library's defaults")
         {
             When = IsDatabaseDown,
-            Service = TestdbRoute.Own,
-            Client = connections => ExperimentClients.Defaults(connections[0]),
+            Connections = ConnectionKind.Defaults,
+            Client = ExperimentClients.ReadAsync,
             StageWords = ExperimentWords.DescribeDefaults,
             Desk = new("Try a plain client", "How long does a plain Redis client wait?"),
         },
-        new ExperimentSlide("timeout", "the timeout", Act.Federate, "A test call with a timeout")
+        new ExperimentSlide("timeout", "the timeout", Act.Federate, "A test call with a short timeout")
         {
             When = IsDatabaseDown,
-            Service = TestdbRoute.Own,
-            Client = connections => ExperimentClients.Defaults(connections[0]),
+            Connections = ConnectionKind.ShortTimeout,
+            Client = ExperimentClients.ReadAsync,
             StageWords = ExperimentWords.DescribeTimeout,
             PhoneWords = ExperimentWords.DescribeOwnTimeout,
-            Desk = new("Add a timeout", "Now limit that wait, with one line of C#."),
+            Desk = new("Shorten the timeout", "Now shorten that wait, with two options."),
         },
         new QuestionSlide("ask-connections", "the second question", Act.Federate, Question.Connections),
         new ExperimentSlide("one-connection", "the kept connections", Act.Repair, "A test call over your one connection")
         {
             When = HasFederatedBoth,
-            Service = TestdbRoute.Federated,
-            Client = ExperimentClients.OneConnection,
+            Connections = ConnectionKind.Kept,
+            Client = ExperimentClients.ReadWithinOneSecondAsync,
             StageWords = ExperimentWords.DescribeOneConnection,
             PhoneWords = ExperimentWords.DescribeOwnConnection,
-            Desk = new("Open ten connections", "Do plain clients get a reply from the federated Service?", DeskStep.MaxRequests),
+            Desk = new("Open ten connections", "Does every connection to it get a reply?", DeskStep.MaxRequests),
         },
         new ResultSlide("result-connections", "the second result", Act.Repair, Question.Connections),
-        new ExperimentSlide("hedging", "hedging", Act.Repair, "A test call with hedging")
+        new ExperimentSlide("reconnect", "the clients that reconnect", Act.Repair, "A test call with a client that reconnects")
         {
             When = HasFederatedBoth,
-            Service = TestdbRoute.Federated,
-            Client = ExperimentClients.Hedging,
-            StageWords = ExperimentWords.DescribeHedging,
-            PhoneWords = ExperimentWords.DescribeOwnHedging,
-            Desk = new("Add hedging", "Let a slow request try another connection.", DeskStep.MaxRequests),
+            Connections = ConnectionKind.Reconnecting,
+            Client = ExperimentClients.ReadAsync,
+            StageWords = ExperimentWords.DescribeReconnect,
+            PhoneWords = ExperimentWords.DescribeOwnReconnect,
+            Desk = new("Let them reconnect", "Give the stuck clients two more options.", DeskStep.MaxRequests)
+            {
+                RepeatsFor = TimeSpan.FromSeconds(15),
+            },
         },
     ];
 
@@ -77,10 +79,14 @@ internal closed record Slide(string Id, string Name, Act Before)
     /// <param name="seen">The ids of the slides that were shown in this outage.</param>
     public abstract bool Fits(PredictionFacts facts, ImmutableArray<Prediction> asked, ImmutableArray<string> seen);
 
+    /// <summary>The library replaces a refused connection at once, so the slides about connections need a database that accepts them.</summary>
+    public static bool AcceptsConnections(TestdbStatus database) => database is TestdbStatus.Silent or TestdbStatus.Serving;
+
     private static bool IsDatabaseDown(PredictionFacts facts) => !facts.Cluster.Facts.IsDatabaseServing;
 
     private static bool HasFederatedBoth(PredictionFacts facts) =>
-        facts is { Cluster.Facts.Route: TestdbRoute.Federated, HasFederatedBoth: true, Endpoints.Length: > 1 };
+        facts is { Cluster.Facts.Route: TestdbRoute.Federated, HasFederatedBoth: true, Endpoints.Length: > 1 }
+        && AcceptsConnections(facts.Cluster.Facts.Database);
 }
 
 /// <summary>Asks a question, for as long as that is open.</summary>
@@ -113,16 +119,17 @@ internal sealed record ExperimentSlide(string Id, string Name, Act Before, strin
 
     public static ExperimentSlide OneConnection => Find("one-connection")!;
 
-    public static ExperimentSlide Hedging => Find("hedging")!;
+    public static ExperimentSlide Reconnect => Find("reconnect")!;
 
     public static IEnumerable<ExperimentSlide> InOrder => All.OfType<ExperimentSlide>();
 
     public required Func<PredictionFacts, bool> When { get; init; }
 
-    /// <summary>The client gets one connection to the cluster's own Service, or several to the federated one.</summary>
-    public required string Service { get; init; }
+    public required ConnectionKind Connections { get; init; }
 
-    public required Func<IReadOnlyList<Task<IDatabase>>, ExperimentClient> Client { get; init; }
+    public string Service => ConnectionSet.FindService(Connections);
+
+    public required ExperimentClient Client { get; init; }
 
     /// <summary>Fills in the view, which has the counts and the code already.</summary>
     public required Func<ExperimentView, ExperimentFacts, ExperimentView> StageWords { get; init; }
@@ -133,8 +140,8 @@ internal sealed record ExperimentSlide(string Id, string Name, Act Before, strin
     /// <summary>Null for a slide that only a talk shows.</summary>
     public DeskStep? Desk { get; init; }
 
-    /// <summary>The C# of this slide's client.</summary>
-    public ImmutableArray<CodeLine> Code => ShownCode.ReadRegion(Id);
+    /// <summary>The C# of this slide's client. The comments are for the page to take home.</summary>
+    public ImmutableArray<CodeLine> Code => ShownCode.ReadRegion(Id).RemoveAll(line => line.Text.StartsWith("//", StringComparison.Ordinal));
 
     public static new ExperimentSlide? Find(string? id) => Slide.Find(id) as ExperimentSlide;
 

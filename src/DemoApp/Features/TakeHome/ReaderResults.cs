@@ -12,45 +12,60 @@ namespace DemoApp.Features.TakeHome;
 internal sealed record ReaderResults(ImmutableArray<string> Pods, ImmutableArray<string> Timeouts, ImmutableArray<string> Failover)
 {
     public static ReaderResults Create(ImmutableArray<Guess> guesses, OwnResults own) => new(
-        Pods: [.. DescribeGuess(guesses, Question.Pods)],
-        Timeouts:
-        [
-            .. Describe("With the library's defaults", own.Find(ExperimentSlide.Defaults)),
-            .. Describe("With a short timeout", own.Find(ExperimentSlide.Timeout)),
-        ],
+        Pods: [.. DescribeGuess(guesses, Question.Pods, lead: "")],
+        Timeouts: Join(
+            DescribeWait("With the defaults", own.Find(ExperimentSlide.Defaults)),
+            DescribeWait("With a short timeout", own.Find(ExperimentSlide.Timeout))),
         Failover:
         [
-            .. DescribeGuess(guesses, Question.Connections),
-            .. Describe("Over your one connection", own.Find(ExperimentSlide.OneConnection)),
-            .. DescribeBatch("Over ten connections", own.Batches.GetValueOrDefault(ExperimentSlide.OneConnection)),
+            .. DescribeGuess(guesses, Question.Connections, lead: "Which new connections get a reply? "),
+            .. Join(DescribeFirstConnections(own), DescribeReconnect(own)),
         ]);
 
-    private static string[] DescribeGuess(ImmutableArray<Guess> guesses, Question question)
+    private static ImmutableArray<string> Join(string? first, string? second) =>
+        first is null && second is null ? [] : [$"{first} {second}".Trim()];
+
+    private static string[] DescribeGuess(ImmutableArray<Guess> guesses, Question question, string lead)
     {
         if (guesses.FirstOrDefault(guess => guess.Asked.Id == question.Id) is not { } guess)
         {
             return [];
         }
-        var own = guess.Own is null ? "" : $" You predicted “{guess.Own.Text}”.";
-        return [$"The question was “{question.Text}”{own} {guess.Asked.Result}"];
+        var own = guess.Own is null ? "" : $"You predicted “{guess.Own.Text}”. ";
+        return [$"{lead}{own}{guess.Asked.Result}"];
     }
 
-    private static string[] DescribeBatch(string client, Sample? sample)
+    /// <summary>A reply is left out. It may only mean that the database was repaired during the request.</summary>
+    private static string? DescribeWait(string client, ExperimentResult? result) =>
+        result is { HasReply: false } ? $"{client}, you waited {result.Wait} for an error." : null;
+
+    private static string? DescribeFirstConnections(OwnResults own)
     {
-        if (sample is null)
+        if (own.Batches.GetValueOrDefault(ExperimentSlide.OneConnection) is { } batch)
         {
-            return [];
+            return $"{batch.Replied} of your {batch.Count} connections got a reply.";
         }
-        var outcomes = ExperimentWords.CreateLegend(sample).Select(legend => legend.Text);
-        return [$"{client}, you got {string.Join(", and ", outcomes)}."];
+        return own.Find(ExperimentSlide.OneConnection) switch
+        {
+            null => null,
+            { HasReply: true } => "Your first connection got a reply.",
+            _ => "Your first connection got no reply.",
+        };
     }
 
-    private static string[] Describe(string client, ExperimentResult? result) => result switch
+    private static string? DescribeReconnect(OwnResults own)
     {
-        null => [],
-        { Outcome: ExperimentOutcome.Replied } => [$"{client}, you got a reply after {result.Wait}."],
-        _ => [$"{client}, you waited {result.Wait} for an error."],
-    };
+        if (own.Batches.GetValueOrDefault(ExperimentSlide.Reconnect) is { } batch)
+        {
+            return $"Then the clients could reconnect. {ExperimentWords.DescribeTimeToReply(batch)}";
+        }
+        return own.Find(ExperimentSlide.Reconnect) switch
+        {
+            null => null,
+            { HasReply: true } result => $"Once clients could reconnect, you got a reply in {result.Wait}.",
+            _ => "Once clients could reconnect, your last request got no reply.",
+        };
+    }
 }
 
 /// <param name="Asked">A question that the outage has decided.</param>

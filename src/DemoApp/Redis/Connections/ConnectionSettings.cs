@@ -29,20 +29,26 @@ internal static class ConnectionSettings
         configuration.AsyncTimeout = (int)(options.Deadline * 3).TotalMilliseconds;
         // What its heartbeat would find is found by the probers, and sooner.
         configuration.HeartbeatInterval = options.Deadline * 3;
-        // The periodic check sends ROLE, which Redis Enterprise lacks and the shop's ACL refuses. The probers notice a replica.
-        configuration.ConfigCheckSeconds = 0;
         configuration.ClientName ??= clientName;
-        // The handshake sends one command at a time. Leaving out CLIENT SETINFO and CONFIG GET saves four round trips.
+        // The handshake sends one command at a time, so leaving out CLIENT SETINFO saves two round trips.
         configuration.SetClientLibrary = false;
+        // The library counts INFO and CLIENT LIST as admin commands.
+        configuration.AllowAdmin = true;
+        LeaveOutHousekeeping(configuration);
+        return configuration;
+    }
+
+    /// <summary>Turns off what the library sends for itself, and the shop's ACL refuses. None of it changes how long a call waits.</summary>
+    public static void LeaveOutHousekeeping(ConfigurationOptions configuration)
+    {
+        // The periodic check sends ROLE, which Redis Enterprise lacks too. The probers notice a replica.
+        configuration.ConfigCheckSeconds = 0;
         if (configuration.CommandMap == CommandMap.Default)
         {
             configuration.CommandMap = WithoutConfig;
         }
-        // The library counts INFO and CLIENT LIST as admin commands.
-        configuration.AllowAdmin = true;
         // No pub/sub connection and no keys of the library's own in the workshop's database.
         configuration.ConfigurationChannel = "";
         configuration.TieBreaker = "";
-        return configuration;
     }
 }

@@ -1,6 +1,7 @@
 // @ts-check
-// What stands above the next act's button at a desk: a question's answers, or an experiment's button.
+// What stands above the next act's button at a desk: a question's answers, an experiment's button, or the page to take home.
 import { el, keyed, setNotice, setText } from "../../shared/dom.js";
+import { rooted } from "../../shared/root.js";
 import { setFilled, setPress } from "../common/buttons.js";
 import { controls } from "../common/connection.js";
 
@@ -8,11 +9,15 @@ import { controls } from "../common/connection.js";
 
 const ERROR_MS = 5000;
 
-/** @param {{ onAnswer: (question: string, answer: string) => unknown, onTry: (slide: string) => unknown }} handlers */
-export function createDeskButtons({ onAnswer, onTry }) {
+/**
+ * @param {{ onAnswer: (question: string, answer: string) => unknown, onTry: (slide: string) => unknown,
+ *   onTakeHome: (beganAt: string) => void }} handlers
+ */
+export function createDeskButtons({ onAnswer, onTry, onTakeHome }) {
   const answers = el("div.button-row.desk-answers", { role: "group", "aria-labelledby": "guide-question", hidden: true });
   const experiment = el("button.experiment-button", { type: "button", hidden: true });
-  const error = el("p.act-error", { role: "alert", hidden: true }), element = controls("div.desk-buttons", answers, experiment);
+  const takeHome = el("a.experiment-button", { href: rooted("/takeaways"), target: "_blank", hidden: true }, "Open your page to take home");
+  const error = el("p.act-error", { role: "alert", hidden: true }), element = controls("div.desk-buttons", answers, experiment, takeHome);
   let errorTimer = 0;
 
   /** @param {NonNullable<DeskModel["question"]>} question */
@@ -28,6 +33,7 @@ export function createDeskButtons({ onAnswer, onTry }) {
     element,
     error,
     experiment,
+    takeHome,
     /** @param {string} text */
     showError(text) {
       setNotice(error, text);
@@ -36,11 +42,14 @@ export function createDeskButtons({ onAnswer, onTry }) {
     },
     /** @param {DeskModel | undefined} desk @param {import("../guide/guide-layout.js").Layout} layout */
     show(desk, { filled }) {
-      const { question = null, experiment: offer = null } = desk ?? {};
+      const { question = null, experiment: offer = null, takeHome: beganAt = null } = desk ?? {};
       answers.hidden = question === null;
       if (question !== null) showAnswers(question);
       experiment.hidden = offer === null;
-      element.hidden = answers.hidden && experiment.hidden;
+      takeHome.hidden = beganAt === null;
+      takeHome.onclick = beganAt === null ? null : () => onTakeHome(beganAt);
+      element.hidden = answers.hidden && experiment.hidden && takeHome.hidden;
+      setFilled(takeHome, filled === "takeHome");
       setFilled(experiment, filled === "experiment");
       if (offer === null) return;
       setText(experiment, offer.isWaiting ? "Waiting for Redis …" : offer.label);

@@ -11,7 +11,7 @@ const TICK_MS = 100;
 export function createDeskSlide(panel, { onSend }) {
   const host = el("div.slide", { hidden: true }), view = createSlideView(host, { heading: "h2", onTurn() {} });
   const again = el("button.button-quiet", { type: "button" }, "Send again"), time = el("b", { role: "timer" });
-  const stopwatch = el("p.desk-stopwatch", { hidden: true }, time, " and still no reply");
+  const stopwatch = el("p.desk-stopwatch", { hidden: true }, time, " and still waiting");
   const said = el("p.visually-hidden", { role: "status" });
   const element = el("div.desk-slide", { hidden: true }, host, el("div.desk-slide-foot", {}, controls("div", again), stopwatch, said));
   /** @type {string | null} */

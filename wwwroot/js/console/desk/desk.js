@@ -1,6 +1,7 @@
 // @ts-check
 // The questions and the experiments of a presenter outside a talk. It asks the server what fits, and sends what the buttons ask for.
 import { getJson, sendDeskAnswer, sendDeskRequests } from "../../shared/api.js";
+import { getPreference, setPreference } from "../../shared/preferences.js";
 import { createDeskButtons } from "./desk-buttons.js";
 import { createDeskSlide } from "./desk-slide.js";
 
@@ -11,19 +12,22 @@ import { createDeskSlide } from "./desk-slide.js";
  * @property {Desk | null} view null until the server has answered
  * @property {string | null} sending the slide whose requests this browser waits for
  * @property {string | null} heldWait what the guide has just stopped waiting for, until the view has caught up with the feed
+ * @property {string | null} takenHome when the last outage began whose page to take home this browser has opened
  */
 
 /** The calm poll tells the server that somebody may break a cluster, so that it keeps the plain client connected. */
 const OUTAGE_POLL_MS = 1000, CALM_POLL_MS = 30_000, TIMEOUT_MS = 4000;
+const TAKEN_HOME = "taken-home";
 
 /**
  * @param {HTMLElement} slidePanel
  * @param {import("../guide/controls.js").TalkHandlers & { onChange: () => void }} handlers
  */
 export function createDesk(slidePanel, { onChoice, onSlide, onChange }) {
-  const buttons = createDeskButtons({ onAnswer: answer, onTry: send }), slide = createDeskSlide(slidePanel, { onSend: send });
+  const buttons = createDeskButtons({ onAnswer: answer, onTry: send, onTakeHome: noteTakenHome });
+  const slide = createDeskSlide(slidePanel, { onSend: send });
   /** @type {DeskState} */
-  const state = { view: null, sending: null, heldWait: null };
+  const state = { view: null, sending: null, heldWait: null, takenHome: getPreference(TAKEN_HOME) };
   /** @type {string | null} */
   let position = null;
   /** @type {string | null} */
@@ -62,6 +66,13 @@ export function createDesk(slidePanel, { onChoice, onSlide, onChange }) {
   async function answer(question, id) {
     onChoice({ slide: null });
     receive(await sendDeskAnswer(question, id));
+  }
+
+  /** @param {string} beganAt */
+  function noteTakenHome(beganAt) {
+    state.takenHome = beganAt;
+    setPreference(TAKEN_HOME, beganAt);
+    onChange();
   }
 
   /** @param {string} name */

@@ -2,7 +2,7 @@
 // The guide outside a talk: for a presenter at a desk, and for a visitor, who has no buttons. Pure.
 import { explainPast, observedFailure } from "../operations/explanations.js";
 import { againOf, buttonOf, controlsOf } from "./controls-model.js";
-import { addDeskWords, deskModelOf } from "./desk-steps.js";
+import { addDeskWords, deskModelOf, unopenedTakeHomeOf } from "./desk-steps.js";
 import { layoutOf } from "./guide-layout.js";
 import { entriesOf, wordsOf } from "./guide-words.js";
 
@@ -26,10 +26,11 @@ export function plainGuideOf(feed, room, browser) {
 export function deskGuideOf(feed, guide, room, browser) {
   const preview = previewOf(feed, browser), open = preview?.id ?? guide.current;
   const offer = feed.outage.lessons?.offers.find(({ id }) => id === preview?.id);
-  const desk = deskModelOf(feed, browser), view = browser.desk?.view, heldWait = browser.desk?.heldWait;
+  const desk = { ...deskModelOf(feed, browser), takeHome: preview ? null : unopenedTakeHomeOf(feed, browser) };
+  const view = browser.desk?.view, heldWait = browser.desk?.heldWait;
   const next = heldWait ? { ...guide.next, action: null, waiting: heldWait } : guide.next;
   const button = offer ? { label: "Play this lesson", press: offer.action && { action: offer.action } } : buttonOf(next);
-  const layout = desk.experiment ? layoutOf(feed, browser, true, "experiment") : layoutOf(feed, browser, button !== null);
+  const layout = deskLayoutOf(feed, browser, desk, button !== null);
   const controls = controlsOf(feed, room, layout), entries = entriesOf(feed, room, browser, layout);
   const advice = offer ? offer.unavailable ?? "" : guide.next.advice || describeCancelledLesson(feed);
   // The slides have shown these waits to whoever has sent their requests.
@@ -46,6 +47,13 @@ export function deskGuideOf(feed, guide, room, browser) {
     entries: { ...entries, open, rereads: true, note: recap ?? entries.note },
     controls: { ...controls, button, again: againOf(feed, open) },
   };
+}
+
+/** @param {Feed} feed @param {Browser} browser @param {import("./desk-steps.js").DeskModel} desk @param {boolean} hasButton */
+function deskLayoutOf(feed, browser, desk, hasButton) {
+  if (desk.experiment) return layoutOf(feed, browser, true, "experiment");
+  if (desk.takeHome) return layoutOf(feed, browser, true, "takeHome");
+  return layoutOf(feed, browser, hasButton);
 }
 
 /** Returns the selected lesson while the server offers the lessons. @param {Feed} feed @param {Browser} browser */

@@ -10,9 +10,12 @@ import { FEDERATED } from "../../shared/words.js";
  * @property {Desk["question"]} question
  * @property {(NonNullable<Desk["experiment"]> & { isWaiting: boolean }) | null} experiment the filled button, if it is no act
  * @property {Desk["slides"][number] | null} slide what the middle shows in place of the overview
+ * @property {string | null} [takeHome] when the outage began whose page to take home the filled button opens
  */
 
 const PROMISE = "You will see why a call needs a timeout, and why a failover is not enough. First put something into the cart.";
+const BEFORE_FAILOVER = "The failover points the shop to a federated Service: one address for the databases of both clusters.";
+const AFTER_FAILOVER = `The shop now uses ${FEDERATED}: one address for both clusters' databases, although one is still silent.`;
 
 /** @param {Feed} feed @param {Browser} browser @returns {DeskModel} */
 export function deskModelOf({ outage: { screen, guide } }, { desk, choices }) {
@@ -38,20 +41,33 @@ export function deskModelOf({ outage: { screen, guide } }, { desk, choices }) {
  * @returns {Words}
  */
 export function addDeskWords(words, { question, experiment }, feed, view) {
-  const { guide, screen, ending } = feed.outage;
-  if (screen === "Ending") return { ...words, offersTakeHome: Boolean(ending?.takeaways.length || view?.hasWaits) };
+  const { guide, screen } = feed.outage;
+  if (screen === "Ending") return { ...words, offersTakeHome: hasTakeHome(feed, view) };
   if (!view || screen !== "Live") return words;
   const prompt = question ? `Predict. ${question.text}` : "";
   // The question says what the button does.
   if (question && guide?.next.action?.request.kind === "break") return { ...words, text: PROMISE, advice: "", prompt };
+  if (question?.id === "connections" && guide?.next.action) return { ...words, advice: BEFORE_FAILOVER, prompt };
 
-  const isBack = isBackBesideSilence(feed), headline = isBack ? "The shop is back. A plain client may not be." : words.headline;
+  const isBack = isBackBesideSilence(feed), headline = isBack ? "The shop is back. Other clients may not be." : words.headline;
   if (experiment === null) return { ...words, headline, text: (isBack && view.result) || words.text, prompt };
   // A refusal has no button, and keeps its reason.
   const advice = guide && !guide.next.action ? words.advice : "";
-  // The slide about connections takes the place of what the caption says of the failover.
-  const text = view.result ?? (isBack ? "" : words.text);
+  // The caption would give away what the slide about connections shows.
+  const text = view.result ?? (isBack ? AFTER_FAILOVER : words.text);
   return { ...words, headline, text, advice, prompt: experiment.invitation };
+}
+
+/** Returns when the ending's outage began, until its page to take home has been opened. @param {Feed} feed @param {Browser} browser */
+export function unopenedTakeHomeOf(feed, { desk }) {
+  const { screen, ending } = feed.outage;
+  if (screen !== "Ending" || !ending || !hasTakeHome(feed, desk?.view)) return null;
+  return ending.beganAt === desk?.takenHome ? null : ending.beganAt;
+}
+
+/** @param {Feed} feed @param {Desk | null | undefined} view */
+function hasTakeHome({ outage: { ending } }, view) {
+  return Boolean(ending?.takeaways.length || view?.hasWaits);
 }
 
 /** Whether the shop is served through a federated Service that also leads to a silent database. @param {Feed} feed */

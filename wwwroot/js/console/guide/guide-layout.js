@@ -5,7 +5,7 @@
 /**
  * On top, the guide is a strip with only the open entry, until a panel is opened.
  * @typedef {{ panel: Panel | null, isStrip: boolean, filled: Filled | null }} Layout
- * @typedef {"next" | "experiment" | "form" | "rehearse" | "talk" | "dialog" | "finding" | "signIn"} Filled
+ * @typedef {"next" | "experiment" | "takeHome" | "form" | "rehearse" | "talk" | "dialog" | "finding" | "signIn"} Filled
  */
 
 /** @type {Record<Panel, Filled | null>} */

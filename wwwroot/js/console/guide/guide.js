@@ -71,13 +71,14 @@ export function createGuide(hosts, { onChange, onReopen }) {
   }
 
   /** @param {GuideModel} model */
-  function showWords({ mode, words, announcement, isStale }) {
+  function showWords({ mode, desk, words, announcement, isStale }) {
     setText(title, words.headline);
     title.hidden = words.headline === "";
     setSentence(text, words.text);
     setSentence(advice, words.advice);
     setSentence(prompt, words.prompt);
     onward.hidden = !words.offersTakeHome;
+    toTakeHome.hidden = Boolean(desk?.takeHome);
     toHandout.hidden = mode !== "desk";
     figures.hidden = words.result !== "guide";
     toOverview.hidden = words.result !== "overview";

@@ -5,7 +5,8 @@
 /** @typedef {Audience["predictions"][number]} Prediction */
 /** @typedef {{ text: string, count: number, share: number, hasHappened: boolean }} Tally `share` is 1 for the most frequent answer. */
 /** @typedef {{ kind: "question", lead: string, headline: string, answers: string[], foot: string }} QuestionSlide */
-/** @typedef {{ kind: "result", lead: string, headline: string, tallies: Tally[], foot: string }} ResultSlide */
+/** @typedef {NonNullable<Prediction["explanation"]>["checks"][number]} Check */
+/** @typedef {{ kind: "result", lead: string, headline: string, checks: Check[], tallies: Tally[], foot: string }} ResultSlide */
 /** @typedef {QuestionSlide | ResultSlide | { kind: "experiment", experiment: Experiment }} Slide */
 
 /**
@@ -61,7 +62,7 @@ function answeredWords(answered) {
 }
 
 /** @param {Prediction} prediction @returns {ResultSlide} */
-function resultOf({ text, answers, answered, counts, observed, result }) {
+function resultOf({ text, answers, answered, counts, observed, result, explanation }) {
   const most = Math.max(1, ...Object.values(counts ?? {}));
   const tallies = answers.map((answer) => {
     const count = counts?.[answer.id] ?? 0;
@@ -70,5 +71,7 @@ function resultOf({ text, answers, answered, counts, observed, result }) {
   const right = tallies.find(({ hasHappened }) => hasHappened)?.count;
   const hasScore = right !== undefined && answered > 0;
   const foot = hasScore ? `${right.toLocaleString("en")} of ${answered.toLocaleString("en")} predicted that` : "";
-  return { kind: "result", lead: text, headline: result ?? "The outage is about to show the answer.", tallies, foot };
+  // The checks need the room of the question, which the headline and the answers make plain.
+  if (explanation) return { kind: "result", lead: "", headline: explanation.headline, checks: explanation.checks, tallies, foot };
+  return { kind: "result", lead: text, headline: result ?? "The outage is about to show the answer.", checks: [], tallies, foot };
 }

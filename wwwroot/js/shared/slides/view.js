@@ -8,7 +8,7 @@ import { slideOf } from "./model.js";
 import { readSlideTable } from "./table.js";
 
 /** @import { Audience, Experiment } from "../../../../tests/checks/types/api.js" */
-/** @import { QuestionSlide, ResultSlide, Slide, Tally } from "./model.js" */
+/** @import { Check, QuestionSlide, ResultSlide, Slide, Tally } from "./model.js" */
 
 /**
  * @param {HTMLElement} host
@@ -55,11 +55,22 @@ function drawQuestion({ lead, headline, answers, foot }, heading) {
 }
 
 /** @param {ResultSlide} slide @param {string} heading */
-function drawResult({ lead, headline, tallies, foot }, heading) {
+function drawResult({ lead, headline, checks, tallies, foot }, heading) {
   // A show of hands leaves no counts.
   const hasCounts = tallies.some(({ count }) => count > 0);
   const picture = hasCounts ? drawBars("slide-tallies", tallies.map(drawTally)) : el("ul.slide-answers", {}, ...tallies.map(drawAnswer));
-  return [drawText("p.slide-lead", lead), drawText(`${heading}.slide-headline`, headline), picture, drawText("p.slide-foot", foot)];
+  return [
+    drawText("p.slide-lead", lead),
+    drawText(`${heading}.slide-headline`, headline),
+    checks.length > 0 ? el("ul.slide-checks", {}, ...checks.map(drawCheck)) : null,
+    picture,
+    drawText("p.slide-foot", foot),
+  ];
+}
+
+/** @param {Check} check */
+function drawCheck({ name, status, text }) {
+  return el("li", { "data-tone": status === "Refused" ? "Down" : status }, el("i"), el("b", {}, name), " ", el("span", {}, text));
 }
 
 /** @param {Tally} tally */

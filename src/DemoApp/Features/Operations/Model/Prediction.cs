@@ -27,6 +27,10 @@ internal sealed record Prediction(string Id, PredictionState State, DateTimeOffs
     /// <summary>What happened and why, for people. Null until it has ended.</summary>
     public string? Result { get; init; }
 
+    /// <summary>What has decided the first question. It is absent in any other, and in one that a release before 0.17 stored.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DatabaseChecks? Checks { get; init; }
+
     /// <summary>How many chose each answer, by its id. Null while it is open.</summary>
     public ImmutableDictionary<string, int>? Counts { get; init; }
 

@@ -14,6 +14,7 @@ internal sealed class DeskService(
 {
     /// <summary>An open console asks at least once a minute, even from a tab in the background.</summary>
     private static readonly TimeSpan PresenceTime = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan RepeatPause = TimeSpan.FromMilliseconds(50);
 
     private readonly Lock gate = new();
     private readonly Attendee[] senders =
@@ -27,7 +28,7 @@ internal sealed class DeskService(
     /// <summary>The round that the page to take home tells of. Null unless somebody has taken part in one.</summary>
     public DeskRound? Kept => state switch
     {
-        { Round: { BeganAt: not null, HasTakenPart: true } round } => round,
+        { Round: { BeganAt: not null, HasTakenPart: true } } current => current.Revealed,
         { Ended: { HasTakenPart: true } ended } => ended,
         _ => null,
     };
@@ -109,8 +110,21 @@ internal sealed class DeskService(
 
     private async Task<Sample> SendAsync(Trial trial)
     {
-        var requests = senders.Take(trial.Shown.Slide.Desk!.Requests).Select(sender => runner.Send(trial, Party.Desk, sender).Ended);
-        var ended = await Task.WhenAll(requests);
-        return new([.. ended.Select(request => request.Result)], Party.Desk);
+        var (step, started) = (trial.Shown.Slide.Desk!, time.GetTimestamp());
+        var results = await Task.WhenAll(senders.Take(step.Requests).Select(AskAsync));
+        return new([.. results], Party.Desk) { TookMs = step.RepeatsFor is null ? null : time.GetElapsedTime(started).TotalMilliseconds };
+
+        async Task<ExperimentResult> AskAsync(Attendee sender)
+        {
+            while (true)
+            {
+                var (_, _, result) = await runner.Send(trial, Party.Desk, sender).Ended;
+                if (result.HasReply || step.RepeatsFor is not { } limit || time.GetElapsedTime(started) >= limit)
+                {
+                    return result;
+                }
+                await Task.Delay(RepeatPause, time);
+            }
+        }
     }
 }

@@ -33,6 +33,19 @@ internal sealed record DeskState(DeskRound Round, PredictionFacts Facts, DeskRou
     /// <summary>The question whose result the guide has reached. The second result follows the experiment that shows it.</summary>
     public Question? Reached => ListSlides().TakeWhile(slide => !IsStop(slide)).OfType<ResultSlide>().LastOrDefault()?.Question;
 
+    /// <summary>The round as its user may read it. The probes decide the second question before the experiment has shown it.</summary>
+    public DeskRound Revealed
+    {
+        get
+        {
+            if (Reached == Question.Connections || Round.FindSample(ExperimentSlide.OneConnection).Count > 0)
+            {
+                return Round;
+            }
+            return Round with { Asked = Round.Asked.RemoveAll(asked => asked.Id == Question.Connections.Id && asked.HasEnded) };
+        }
+    }
+
     /// <summary>While connections are merely refused, the outage has not got to what the experiments are about.</summary>
     private bool IsStuck => !Facts.HasRemedy && Facts.Cluster switch
     {

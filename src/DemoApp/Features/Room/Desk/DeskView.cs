@@ -29,7 +29,7 @@ internal sealed record DeskView
     /// <param name="describe">Words an experiment's slide from the round's results.</param>
     public static DeskView From(DeskState state, Func<ExperimentSlide, ExperimentView> describe)
     {
-        var (round, next) = (state.Round, state.Next);
+        var (round, next) = (state.Revealed, state.Next);
         return new()
         {
             Question = next is QuestionSlide { Question: var asked }

@@ -18,24 +18,20 @@ internal sealed class ConnectionSet : IAsyncDisposable
     private readonly TimeProvider time;
     private readonly Task<Connection[]> opening;
 
-    private ConnectionSet(SiteConfig site, string service, int count, Action<ConfigurationOptions> configure, TimeProvider time)
+    public ConnectionSet(SiteConfig site, ConnectionKind kind, int count, TimeProvider time)
     {
         this.time = time;
         // The connections outlive the presenter's request, so they stay out of its trace.
         using var detached = ExecutionContext.SuppressFlow();
-        opening = Task.Run(() => OpenAsync(site, service, count, configure));
+        opening = Task.Run(() => OpenAsync(site, kind, count));
         Databases = [.. Enumerable.Range(0, count).Select(GetDatabaseAsync)];
     }
 
     /// <summary>A task stays pending while its connection waits for the reply to its handshake.</summary>
     public ImmutableArray<Task<IDatabase>> Databases { get; }
 
-    /// <summary>Opens one multiplexer to the site's own database, with the library's default settings.</summary>
-    public static ConnectionSet OpenOwn(SiteConfig site, TimeProvider time) => new(site, TestdbRoute.Own, count: 1, _ => { }, time);
-
-    /// <summary>Opens connections that each keep the endpoint which the federated Service has chosen for them.</summary>
-    public static ConnectionSet OpenFederated(SiteConfig site, TimeProvider time) =>
-        new(site, TestdbRoute.Federated, count: 16, KeepOneSocket, time);
+    public static string FindService(ConnectionKind kind) =>
+        kind is ConnectionKind.Kept or ConnectionKind.Reconnecting ? TestdbRoute.Federated : TestdbRoute.Own;
 
     public async ValueTask DisposeAsync()
     {
@@ -48,12 +44,19 @@ internal sealed class ConnectionSet : IAsyncDisposable
         closed.Dispose();
     }
 
-    /// <summary>By default the library needs two sockets to answer, and replaces a silent one after five seconds.</summary>
-    private static void KeepOneSocket(ConfigurationOptions settings)
+    private static void Configure(ConfigurationOptions settings, ConnectionKind kind)
     {
-        settings.ConfigurationChannel = "";
-        settings.ConnectTimeout = (int)TimeSpan.FromHours(2).TotalMilliseconds;
+        // After a restart in the outage, the first request waits for the connect, and each attempt would add to that.
         settings.ConnectRetry = 1;
+        if (kind == ConnectionKind.Kept)
+        {
+            // By default, the library replaces a silent connection after five seconds.
+            settings.ConnectTimeout = (int)TimeSpan.FromHours(2).TotalMilliseconds;
+        }
+        else if (kind != ConnectionKind.Defaults)
+        {
+            ClientOptions.Apply(settings);
+        }
     }
 
     /// <returns>Null while the Service's address or password is not known, as just after a restart.</returns>
@@ -70,20 +73,20 @@ internal sealed class ConnectionSet : IAsyncDisposable
     }
 
     /// <summary>They connect in one go, so a Service that takes its endpoints in turn gives neighbours different ones.</summary>
-    private async Task<Connection[]> OpenAsync(SiteConfig site, string service, int count, Action<ConfigurationOptions> configure)
+    private async Task<Connection[]> OpenAsync(SiteConfig site, ConnectionKind kind, int count)
     {
-        if (service == TestdbRoute.Federated)
+        if (kind == ConnectionKind.Kept)
         {
             await Task.Delay(ProxyDelay, time, closed.Token);
         }
 
         ConfigurationOptions? settings;
-        while ((settings = FindSettings(site, service)) is null)
+        while ((settings = FindSettings(site, FindService(kind))) is null)
         {
             await Task.Delay(RetryInterval, time, closed.Token);
         }
 
-        configure(settings);
+        Configure(settings, kind);
         return [.. Enumerable.Range(0, count).Select(_ => new Connection(settings.Clone()))];
     }
 

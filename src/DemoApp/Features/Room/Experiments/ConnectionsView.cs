@@ -4,15 +4,13 @@ namespace DemoApp.Features.Room.Experiments;
 /// <param name="Service">The Service that all of them connect to.</param>
 /// <param name="Stuck">The phones whose own connection gave no reply.</param>
 /// <param name="Served">The phones whose own connection gave one.</param>
-/// <param name="Hedging">Names the second line, over which stuck phones got a reply.</param>
 /// <param name="Silent">Where the stuck phones' line ends. Null unless the probes have seen one silent and one serving database.</param>
-/// <param name="Serving">Where the other lines end. It is null whenever silent is, and all lines then end at the Service.</param>
-internal sealed record ConnectionsView(
-    string Service, PhoneGroup? Stuck, PhoneGroup? Served, string? Hedging, DatabaseEnd? Silent, DatabaseEnd? Serving);
+/// <param name="Serving">Where the other line ends. It is null whenever silent is, and both lines then end at the Service.</param>
+internal sealed record ConnectionsView(string Service, PhoneGroup? Stuck, PhoneGroup? Served, DatabaseEnd? Silent, DatabaseEnd? Serving);
 
 /// <param name="Count">How many phones, or test clients, it has.</param>
 /// <param name="Dots">An outcome for each of them. In a large room, one stands for several.</param>
-/// <param name="Text">What they got, such as "31 errors after 1 s".</param>
+/// <param name="Text">Their label, such as "31 phones: no reply in 1 s".</param>
 internal sealed record PhoneGroup(int Count, ImmutableArray<ExperimentOutcome> Dots, string Text);
 
 /// <param name="Cluster">The database's cluster.</param>

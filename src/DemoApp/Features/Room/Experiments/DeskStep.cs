@@ -7,4 +7,7 @@ namespace DemoApp.Features.Room.Experiments;
 internal sealed record DeskStep(string Button, string Invitation, int Requests = 1)
 {
     public const int MaxRequests = 10;
+
+    /// <summary>Each sender asks again until it has a reply, for this long at most. With null, it asks once.</summary>
+    public TimeSpan? RepeatsFor { get; init; }
 }

@@ -26,6 +26,9 @@ internal sealed record ExperimentFacts(ShownExperiment Shown, Sample Sample)
 /// <summary>The last result of each phone, of each test client, or of each request at a desk.</summary>
 internal sealed record Sample(ImmutableArray<ExperimentResult> Results, Party Party)
 {
+    /// <summary>How long it took until all had ended, in milliseconds. Null unless each has asked until it had a reply.</summary>
+    public double? TookMs { get; init; }
+
     public bool AreTestClients => Party == Party.TestClients;
 
     public int Count => Results.Length;

@@ -46,17 +46,21 @@ internal sealed class ExperimentFollower(
     public async Task<Trial?> FindDeskTrialAsync(ExperimentSlide slide, CancellationToken ct)
     {
         // A press may come right after the failover, and a connection that is still opening would pass for a silent one.
-        if (slide.Service == TestdbRoute.Federated && FindForDesk(slide) is (_, var opening))
+        if (slide.Service == TestdbRoute.Federated && FindFirstOpened(slide) is { } opened)
         {
-            await Task.WhenAny(Task.WhenAny(opening.Connections.Databases), Task.Delay(MaxOpeningTime, time, ct));
-        }
-        if (FindForDesk(slide) is not ({ } cluster, { } connections))
-        {
-            return null;
+            await Task.WhenAny(opened, Task.Delay(MaxOpeningTime, time, ct));
         }
 
-        var results = new ResultStore("desk");
-        return new(new(slide, cluster), connections.CreateClient(slide), results, results);
+        lock (gate)
+        {
+            if (FindOpenLocked(desk.State?.Round.Cluster, slide) is not { } destination)
+            {
+                return null;
+            }
+
+            var results = new ResultStore("desk");
+            return open[destination].CreateTrial(new(slide, destination.Cluster), results, results);
+        }
     }
 
     public void Follow()
@@ -79,12 +83,11 @@ internal sealed class ExperimentFollower(
         }
     }
 
-    private (string Cluster, AssignedConnections Connections)? FindForDesk(ExperimentSlide slide)
+    private Task? FindFirstOpened(ExperimentSlide slide)
     {
         lock (gate)
         {
-            var destination = FindOpenLocked(desk.State?.Round.Cluster, slide);
-            return destination is null ? null : (destination.Cluster, open[destination]);
+            return FindOpenLocked(desk.State?.Round.Cluster, slide) is { } destination ? open[destination].FirstOpened : null;
         }
     }
 
@@ -96,9 +99,9 @@ internal sealed class ExperimentFollower(
         var needsFederated = slides.Any(slide => slide?.Service == TestdbRoute.Federated);
         foreach (var site in testdb.Sites)
         {
-            // A client that connects during the outage waits up to 20 seconds, and the outage may yet be any cluster's.
+            // These clients are connected before the outage, as a service is, and the outage may yet be any cluster's.
             yield return new(site.Name, TestdbRoute.Own);
-            if (needsFederated && site.Name == cluster)
+            if (needsFederated && site.Name == cluster && Slide.AcceptsConnections(monitor[site.Name].Status))
             {
                 yield return new(site.Name, TestdbRoute.Federated, DescribeEndpoints(site.Name));
             }
@@ -117,18 +120,17 @@ internal sealed class ExperimentFollower(
     }
 
     /// <returns>The connections that are no longer needed.</returns>
-    private ConnectionSet[] KeepOpenLocked(Destination[] wanted)
+    private AssignedConnections[] KeepOpenLocked(Destination[] wanted)
     {
         foreach (var destination in wanted.Except(open.Keys).ToArray())
         {
             var site = testdb.Sites.First(known => known.Name == destination.Cluster);
-            var isOwn = destination.Service == TestdbRoute.Own;
-            open[destination] = new(isOwn ? ConnectionSet.OpenOwn(site, time) : ConnectionSet.OpenFederated(site, time));
+            open[destination] = new(site, destination.Service, time);
         }
 
         var unused = open.ExceptBy(wanted, pair => pair.Key).ToArray();
         Array.ForEach(unused, pair => open.Remove(pair.Key));
-        return [.. unused.Select(pair => pair.Value.Connections)];
+        return [.. unused.Select(pair => pair.Value)];
     }
 
     /// <returns>Null unless the story shows a slide of the experiment that has its connections. An edited record may not.</returns>
@@ -143,10 +145,10 @@ internal sealed class ExperimentFollower(
 
         var shown = new ShownExperiment(slide, destination.Cluster);
         var isSame = !isReopened && runner.Current is { } current && current.Shown == shown && current.Phones == results.Phones;
-        return isSame ? runner.Current : new(shown, open[destination].CreateClient(slide), results.Phones, results.TestClients);
+        return isSame ? runner.Current : open[destination].CreateTrial(shown, results.Phones, results.TestClients);
     }
 
-    private void SwitchLocked(Trial? trial, ConnectionSet[] unused)
+    private void SwitchLocked(Trial? trial, AssignedConnections[] unused)
     {
         // Closing a connection would fail the requests that still use it, and their phones would keep that result.
         var idle = runner.SwitchTo(trial);
@@ -163,7 +165,7 @@ internal sealed class ExperimentFollower(
 
         Task InBackground(string name, Func<Task> work) => Task.Run(() => boundary.RunAsync(name, work, stopping), CancellationToken.None);
 
-        async Task CloseAsync(ConnectionSet connections)
+        async Task CloseAsync(AssignedConnections connections)
         {
             await idle.WaitAsync(stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             await connections.DisposeAsync();

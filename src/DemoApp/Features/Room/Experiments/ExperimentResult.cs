@@ -21,9 +21,5 @@ internal sealed record ExperimentResult(ExperimentOutcome Outcome, double Waited
     /// <summary>The wait for people, such as "5.5 s".</summary>
     public string Wait => LatencyText.Format(WaitedMs);
 
-    /// <summary>Whether the participant is known to have got a reply over its own connection, on the slide without hedging.</summary>
-    [JsonIgnore]
-    public bool WasServedAlone { get; init; }
-
     public bool HasReply => Outcome == ExperimentOutcome.Replied;
 }

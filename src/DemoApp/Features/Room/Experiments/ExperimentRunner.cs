@@ -7,6 +7,7 @@ internal sealed class ExperimentRunner(TimeProvider time)
 {
     /// <summary>The library's own timeouts end a request sooner, unless it never gets as far as connecting.</summary>
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan MaxConnectWait = TimeSpan.FromSeconds(15);
 
     private readonly Lock gate = new();
     private readonly Dictionary<(Party Party, string Key, ExperimentSlide Slide), Task<EndedRequest>> underWay = [];
@@ -92,6 +93,7 @@ internal sealed class ExperimentRunner(TimeProvider time)
 
     private async Task<EndedRequest> MeasureAsync(Trial trial, Party party, Attendee sender)
     {
+        await trial.Connect(sender).WaitAsync(MaxConnectWait, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var started = time.GetTimestamp();
         var call = trial.Client(sender).WaitAsync(MaxWait, time);
         await call.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -123,7 +125,11 @@ internal sealed record ShownExperiment(ExperimentSlide Slide, string Cluster);
 /// <summary>A slide of the experiment while it is shown.</summary>
 /// <param name="Client">Sends one request for a participant.</param>
 /// <param name="Phones">The talk's results, also those of its other slides.</param>
-internal sealed record Trial(ShownExperiment Shown, Func<Attendee, Task> Client, ResultStore Phones, ResultStore TestClients);
+internal sealed record Trial(ShownExperiment Shown, Func<Attendee, Task> Client, ResultStore Phones, ResultStore TestClients)
+{
+    /// <summary>Ends with the start of the participant's client. That time is no part of a call's wait.</summary>
+    public Func<Attendee, Task> Connect { get; init; } = _ => Task.CompletedTask;
+}
 
 /// <param name="IsNew">False if this is an earlier request of the same participant.</param>
 internal sealed record PendingRequest(Task<EndedRequest> Ended, bool IsNew);

@@ -1,7 +1,7 @@
 namespace DemoApp.Features.Room.Experiments;
 
 /// <summary>The experiment's slide, as the stage draws it from top to bottom. An empty list or a null is left out.</summary>
-/// <param name="Slide">One of defaults, timeout, one-connection and hedging.</param>
+/// <param name="Slide">One of defaults, timeout, one-connection and reconnect.</param>
 /// <param name="Cluster">The phones of this cluster's shop take part.</param>
 /// <param name="Replied">How many attendees got a reply to their last request on this slide. Test clients never count.</param>
 /// <param name="Failed">How many got an error.</param>
@@ -10,7 +10,7 @@ namespace DemoApp.Features.Room.Experiments;
 /// <param name="Explanation">What the client does.</param>
 /// <param name="Code">The client's C#, taken from the source that runs.</param>
 /// <param name="Bars">The median waits. Only defaults and timeout have them.</param>
-/// <param name="Dots">An outcome for each phone, in a stable order, and 400 at most. Only one-connection and hedging have them.</param>
+/// <param name="Dots">An outcome for each phone, in a stable order, and 400 at most. Only one-connection and reconnect have them.</param>
 /// <param name="Legend">A text for each outcome among the dots.</param>
 /// <param name="Conclusion">What follows from the results.</param>
 /// <param name="Note">Says that test clients take part, or that the dots are a sample.</param>
@@ -34,5 +34,5 @@ internal sealed record ExperimentView(
 internal sealed record WaitBar(string Label, ExperimentOutcome Outcome, double WaitedMs, string Wait, bool IsCurrent);
 
 /// <param name="Outcome">The kind of dot.</param>
-/// <param name="Text">Their number and wait, such as "33 replies within 3.0 ms".</param>
+/// <param name="Text">Their number and wait, such as "33 replies after 3.0 ms".</param>
 internal sealed record DotLegend(ExperimentOutcome Outcome, string Text);

@@ -1,4 +1,5 @@
 using DemoApp.Features.Strategies;
+using DemoApp.Platform;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Room.Experiments;
@@ -41,15 +42,15 @@ internal static class ExperimentWords
         var sooner = sample.Count == 1 ? " It only fails sooner." : " They only fail sooner.";
         var label = before.AreTestClients && !sample.AreTestClients ? "defaults (test clients)" : "library's defaults";
         var breaker = facts.Breaker is { MostlyFailed: true } wait ? new ExperimentResult(ExperimentOutcome.Failed, wait.P50Ms) : null;
-        var aboutBreaker = breaker is null ? "" : " The shop's circuit breaker knows of the failure, and does not even try.";
+        var aboutBreaker = breaker is null ? "" : " The shop adds Polly's circuit breaker, and does not even try.";
         return view with
         {
-            Headline = DescribeWait("With a timeout", sample),
+            Headline = DescribeWait("With a short timeout", sample),
             Bars =
             [
                 .. CreateBar(label, before.Typical, isCurrent: false),
-                .. CreateBar("with a timeout", sample.Typical, isCurrent: true),
-                .. CreateBar("the shop's breaker", breaker, isCurrent: false),
+                .. CreateBar("a short timeout", sample.Typical, isCurrent: true),
+                .. CreateBar("Polly's circuit breaker", breaker, isCurrent: false),
             ],
             Conclusion = DescribeFailures(facts) + (isSooner ? sooner : "") + aboutBreaker,
         };
@@ -59,38 +60,43 @@ internal static class ExperimentWords
     {
         var sample = facts.Sample;
         var service = facts.IsCauseHidden ? "" : "The Service chooses a database once for each connection. ";
-        var neighbour = sample is { Party: Party.Phones, Replied: > 0, Failed: > 0 } ? " Look at your neighbour's." : "";
-        var (counted, keeper) = sample.Party == Party.Desk ? ("connection", "plain client") : (Noun(sample), Noun(sample));
-        return ConnectionDrawing.AddOneConnection(AddDots(view, sample), facts) with
+        var noun = sample.Party == Party.Desk ? "connection" : Noun(sample);
+        return ConnectionDrawing.Add(AddDots(view, sample), facts, noun, typical => $"no reply in {typical.Wait}") with
         {
             ShowsCode = false,
-            Headline = sample.Count == 0 ? "Over one connection, who gets a reply?" : $"{Capitalize(DescribeCounts(sample, counted))}.",
-            Explanation = $"{service}Unlike the shop, each {keeper} keeps its one connection.{neighbour}",
+            Headline = sample.Count == 0 ? "Over one connection, who gets a reply?" : $"{Capitalize(DescribeCounts(sample, noun))}.",
+            Explanation = $"{service}This client never gives up a connection, like ioredis and node-redis by default.",
             Conclusion = sample.Count == 0 ? NoResult : null,
         };
     }
 
-    public static ExperimentView DescribeHedging(ExperimentView view, ExperimentFacts facts)
+    public static ExperimentView DescribeReconnect(ExperimentView view, ExperimentFacts facts)
     {
-        view = ConnectionDrawing.AddHedging(AddDots(view, facts.Sample), facts);
-        var counts = DescribeCounts(facts.Sample, Noun(facts.Sample));
-        return view with
+        var sample = facts.Sample;
+        var noun = sample.Party == Party.Desk ? "client" : Noun(sample);
+        var counts = sample switch
         {
-            Headline = facts.Sample.Count == 0 ? "With hedging, who gets a reply?" : $"With hedging, {counts}.",
-            // The drawing says this beside its second line, and needs the room.
-            Explanation = view.Connections is null ? "After 0.2 s without a reply, the request also goes over the next connection." : null,
-            Conclusion = facts switch
-            {
-                { Sample.Count: 0 } => NoResult,
-                { Sample.Failed: > 0 } => "Hedging only helps if one of its connections gets a reply in time.",
-                { IsCauseHidden: true } => "The shop's own client hedges too.",
-                // At a desk, no presenter draws the conclusion.
-                { Sample.Party: Party.Desk } when view.Connections?.Stuck is not null =>
-                    "A failover alone is not enough, so the shop hedges too. Hedge only what may run twice.",
-                _ => "The shop's own client hedges too, and so survives a silent database.",
-            },
+            { Count: 0 } => "who gets a reply?",
+            { Replied: 0 } or { Failed: 0 } => $"{DescribeCounts(sample, noun)}.",
+            { Replied: 1 } => $"1 of {sample.Count} gets a reply.",
+            _ => $"{sample.Replied} of {sample.Count} get a reply.",
+        };
+        var service = facts.IsCauseHidden ? "and opens a new one" : "so the Service chooses again";
+        return ConnectionDrawing.Add(AddDots(view, sample), facts, noun, _ => "trying a new connection") with
+        {
+            Headline = $"When they reconnect, {counts}",
+            Explanation = $"A client now gives up a connection that does not answer, {service}.",
+            Conclusion = sample.Count == 0 ? NoResult : DescribeTimeToReply(sample),
         };
     }
+
+    /// <returns>Null unless each sender has asked until it had a reply.</returns>
+    public static string? DescribeTimeToReply(Sample sample) => sample switch
+    {
+        { TookMs: { } took, Failed: 0 } => $"It took {LatencyText.Format(took)} until all {sample.Count} had a reply.",
+        { TookMs: { } took } => $"After {LatencyText.Format(took)}, {sample.Failed} of {sample.Count} still had no reply.",
+        _ => null,
+    };
 
     /// <summary>No sentence for a phone names the cause of the outage, which may be hidden.</summary>
     public static string DescribeOwn(ExperimentResult result) =>
@@ -108,14 +114,14 @@ internal static class ExperimentWords
     public static string DescribeOwnConnection(ExperimentResult result, OwnResults _) =>
         $"Your connection gets {(result.HasReply ? "a" : "no")} reply. Does your neighbour's?";
 
-    public static string DescribeOwnHedging(ExperimentResult result, OwnResults own)
+    public static string DescribeOwnReconnect(ExperimentResult result, OwnResults own)
     {
         if (!result.HasReply)
         {
-            return "No reply, over any of the connections that were tried.";
+            return "No reply yet. Your client is trying a new connection.";
         }
         var hadFailed = own.Find(ExperimentSlide.OneConnection) is { HasReply: false };
-        return DescribeOwn(result) + (hadFailed ? " Over your one connection alone, you got no reply." : "");
+        return DescribeOwn(result) + (hadFailed ? " Over your first connection, you got no reply." : "");
     }
 
     private static string DescribeWait(string client, Sample sample)
@@ -174,12 +180,11 @@ internal static class ExperimentWords
         Note = sample.Count > MaxDots ? $"The dots are {MaxDots} of the {sample.Count} phones." : view.Note,
     };
 
-    public static IEnumerable<DotLegend> CreateLegend(Sample sample)
+    private static IEnumerable<DotLegend> CreateLegend(Sample sample)
     {
-        // Half of the replies come at once even with hedging, so their median would hide what the others have waited.
-        if (sample.Results.Where(result => result.Outcome == ExperimentOutcome.Replied).MaxBy(result => result.WaitedMs) is { } slowest)
+        if (sample.FindMedian(ExperimentOutcome.Replied) is { } reply)
         {
-            yield return new(slowest.Outcome, $"{sample.Replied} {(sample.Replied == 1 ? "reply" : "replies")} within {slowest.Wait}");
+            yield return new(reply.Outcome, $"{sample.Replied} {(sample.Replied == 1 ? "reply" : "replies")} after {reply.Wait}");
         }
         if (sample.FindMedian(ExperimentOutcome.Failed) is { } error)
         {

@@ -27,12 +27,8 @@ internal sealed class ResultStore(string talk)
     {
         lock (gate)
         {
-            var results = bySlide[slide].ByAttendee;
-            return [.. results.Select(pair => pair.Value.Value with { WasServedAlone = WasServedAloneLocked(pair.Key) })];
+            return [.. bySlide[slide].ByAttendee.Select(pair => pair.Value.Value)];
         }
-
-        bool WasServedAloneLocked(string key) => slide == ExperimentSlide.Hedging
-            && bySlide[ExperimentSlide.OneConnection].ByAttendee.TryGetValue(key, out var alone) && alone.Value.HasReply;
     }
 
     public OwnResults FindOwn(string key)

@@ -8,26 +8,33 @@ namespace DemoApp.Features.Room.Phones;
 
 /// <summary>
 /// Keeps an attendee's own results of the experiment, so that every replica shows them at once, also after a restart. The value is the
-/// talk and a field for each slide, such as <c>TALK~f5503.2~f1001.0~r2.8~</c>. The room's counts never read it.
+/// talk and a field for each slide, such as <c>TALK~f5503.2~f1001.0~r2.8~~r3.1</c>. The room's counts never read it.
 /// </summary>
 internal static class ExperimentCookie
 {
     private const string Name = "experiment";
     private static readonly TimeSpan Life = TimeSpan.FromDays(7);
 
+    /// <summary>The slides of the fields. Phones keep their cookies, so a field stays in its place even when its slide is gone.</summary>
+    private static readonly ImmutableArray<ExperimentSlide?> Slides =
+    [
+        .. ((string[])["defaults", "timeout", "one-connection", "hedging", "reconnect"])
+            .Union(ExperimentSlide.InOrder.Select(slide => slide.Id)).Select(ExperimentSlide.Find),
+    ];
+
     /// <summary>Returns the attendee's results in a talk. Its store fills in those whose response has not reached the browser.</summary>
     public static OwnResults Read(HttpRequest request, ResultStore? talk)
     {
-        var own = CartCookie.Read(request) is { } id && talk is not null ? talk.FindOwn(AudienceView.Hash(id)) : OwnResults.None;
+        var own = ReadCounted(request, talk);
         var fields = CookieText.Find(request, Name).ToString().Split('~');
         if (fields[0] != talk?.Talk)
         {
             return own;
         }
 
-        foreach (var (slide, field) in ExperimentSlide.InOrder.Zip(fields.Skip(1)))
+        foreach (var (slide, field) in Slides.Zip(fields.Skip(1)))
         {
-            if (Parse(field) is { } result)
+            if (slide is not null && Parse(field) is { } result)
             {
                 own = own.With(slide, result);
             }
@@ -35,9 +42,13 @@ internal static class ExperimentCookie
         return own;
     }
 
+    /// <summary>Returns only those that the room's counts have. A restart forgets them, together with the connections.</summary>
+    public static OwnResults ReadCounted(HttpRequest request, ResultStore? talk) =>
+        CartCookie.Read(request) is { } id && talk is not null ? talk.FindOwn(AudienceView.Hash(id)) : OwnResults.None;
+
     public static void Give(HttpContext context, string talk, OwnResults own)
     {
-        var fields = ExperimentSlide.InOrder.Select(slide => Format(own.Find(slide)));
+        var fields = Slides.Select(slide => slide is null ? "" : Format(own.Find(slide)));
         CookieText.Give(context, Name, string.Join('~', [talk, .. fields]), Life);
     }
 

@@ -3,6 +3,7 @@ using DemoApp.Features.Room.Experiments;
 using DemoApp.Features.Room.Questions;
 using DemoApp.Platform.Edge;
 using DemoApp.Platform.Html;
+using DemoApp.Redis;
 
 namespace DemoApp.Features.Room.Phones;
 
@@ -45,7 +46,10 @@ internal sealed class RoomCards(RoomPredictions predictions, ExperimentRunner ex
 
     private StopwatchCard DescribeStopwatch(HttpContext http, ExperimentSlide slide)
     {
-        if (ExperimentCookie.Read(http.Request, experiment.Results).Describe(slide) is not { } last)
+        // The cookie outlasts a restart, and the connection that its result tells of does not.
+        var isOutdated = slide.Service == TestdbRoute.Federated
+            && ExperimentCookie.ReadCounted(http.Request, experiment.Results).Find(slide) is null;
+        if (isOutdated || ExperimentCookie.Read(http.Request, experiment.Results).Describe(slide) is not { } last)
         {
             return new(slide.Id, slide.Title, Last: null);
         }

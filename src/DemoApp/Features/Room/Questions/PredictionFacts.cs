@@ -4,11 +4,9 @@ using DemoApp.Redis;
 namespace DemoApp.Features.Room.Questions;
 
 /// <summary>One observation of the cluster that the questions are about.</summary>
-internal sealed record PredictionFacts(DateTimeOffset At, ClusterDiagnosis Cluster)
+/// <param name="Probe">The last probe of its database.</param>
+internal sealed record PredictionFacts(DateTimeOffset At, ClusterDiagnosis Cluster, TestdbHealth Probe)
 {
-    /// <summary>When the database's last probe ended.</summary>
-    public DateTimeOffset ProbedAt { get; init; }
-
     /// <summary>Whether somebody has begun a repair or a reset in this outage.</summary>
     public bool HasRemedy { get; init; }
 

@@ -28,9 +28,8 @@ internal sealed class PredictionObserver(EndpointProbes probes, LabStatus? lab =
             from endpoint in cluster.Federated ?? []
             where endpoint.Ready
             select EndpointView.Of(endpoint, probed, world.Clusters, site => world.Health(site)!).Status;
-        return new(world.Now, diagnosis)
+        return new(world.Now, diagnosis, world.Health(name)!)
         {
-            ProbedAt = world.Health(name)!.ObservedAt,
             HasRemedy = remedies.Any(),
             WillFederate = diagnosis.Facts.IsDatabaseDown && WillFederate(name, world),
             HasFederatedPeer = cluster.HasFederatedPeer,

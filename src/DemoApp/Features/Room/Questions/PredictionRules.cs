@@ -58,7 +58,7 @@ internal static class PredictionRules
 
         pods = pods with { PodsReadyAt = pods.PodsReadyAt ?? facts.At };
         // An idle shop probes rarely, so the last result may be from before the pods were ready.
-        return facts.ProbedAt - pods.PodsReadyAt < SettleTime ? pods : DecidePods(pods, facts);
+        return facts.Probe.ObservedAt - pods.PodsReadyAt < SettleTime ? pods : DecidePods(pods, facts);
     }
 
     /// <summary>The moment without a ready pod may have passed between two observations.</summary>
@@ -72,19 +72,22 @@ internal static class PredictionRules
 
     private static Prediction DecidePods(Prediction pods, PredictionFacts facts)
     {
-        var ready = facts.Cluster.Nodes.Total == 1 ? "the pod was ready" : $"all {facts.Cluster.Nodes.Total} pods were ready";
-        return facts.Cluster.Facts switch
+        var observed = facts.Cluster.Facts switch
         {
             // The probe then tells of DemoApp's own connection, or of a network fault, and not of the database.
-            { IsTunnelBroken: true } or { IsBlocked: true } => pods,
-            { Database: TestdbStatus.Serving } =>
-                Decide(pods, facts.At, Question.Works, $"The shop worked: {ready}, and the database had recovered too."),
-            { Database: TestdbStatus.Refused } =>
-                Decide(pods, facts.At, Question.Refused, $"The shop was refused: {ready}, but the database had not recovered."),
-            { Database: TestdbStatus.Silent } =>
-                Decide(pods, facts.At, Question.TimesOut, $"The shop timed out: {ready}, but the database did not reply."),
-            _ => pods,
+            { IsTunnelBroken: true } or { IsBlocked: true } => null,
+            { Database: TestdbStatus.Serving } => Question.Works,
+            { Database: TestdbStatus.Refused } => Question.Refused,
+            { Database: TestdbStatus.Silent } => Question.TimesOut,
+            _ => null,
         };
+        if (observed is null)
+        {
+            return pods;
+        }
+
+        var checks = DatabaseChecks.From(facts.Cluster.Nodes.Total, facts.Probe);
+        return Decide(pods, facts.At, observed, PodResult.Describe(observed, checks)) with { Checks = checks };
     }
 
     private static ImmutableArray<Prediction> AddConnections(Prediction pods, PredictionFacts facts)

@@ -21,6 +21,9 @@ internal sealed record PredictionView(
     /// <summary>When it was asked. A question that is asked again, as after a reset, has lost its answers.</summary>
     public DateTimeOffset OpenedAt { get; init; }
 
+    /// <summary>The result as its slide explains it. Only the first question has that, once it is decided.</summary>
+    public ResultExplanation? Explanation { get; init; }
+
     /// <param name="answers">Null if this process has none to this question.</param>
     public static PredictionView From(Question question, Prediction prediction, AnswerStore? answers)
     {
@@ -29,6 +32,7 @@ internal sealed record PredictionView(
             prediction.Result)
         {
             OpenedAt = prediction.OpenedAt,
+            Explanation = PodResult.Explain(prediction),
         };
         if (prediction.State == PredictionState.Open)
         {

@@ -9,8 +9,8 @@ internal sealed record Question(string Id, string Text, ImmutableArray<Answer> A
     public const string All = "all", Some = "some", None = "none";
 
     public static Question Pods { get; } = new(
-        "pods", "We delete all database pods. Once they are back and ready, the shop…",
-        [new(Works, "works"), new(Refused, "is refused"), new(TimesOut, "times out")]);
+        "pods", "A cluster recovery replaces all database pods. Once they are ready, the shop…",
+        [new(Works, "works"), new(Refused, "gets connection refused"), new(TimesOut, "times out")]);
 
     public static Question Connections { get; } = new(
         "connections", "One Service gets both databases. Which new connections get a reply?",

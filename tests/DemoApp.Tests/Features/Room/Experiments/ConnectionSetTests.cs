@@ -16,7 +16,7 @@ public sealed class ConnectionSetTests
         using var silent = new TcpListener(IPAddress.Loopback, 0);
         silent.Start();
         var site = new SiteConfig("a", $"{silent.LocalEndpoint}", $"{silent.LocalEndpoint}", ShopUrl: null);
-        var connections = ConnectionSet.OpenFederated(site, TimeProvider.System);
+        var connections = new ConnectionSet(site, ConnectionKind.Kept, count: 16, TimeProvider.System);
         var accepted = await Task.WhenAll(connections.Databases.Select(_ => silent.AcceptSocketAsync(Ct).AsTask()));
 
         await connections.DisposeAsync().AsTask().WaitAsync(Until.Timeout, Ct);

@@ -27,7 +27,7 @@ public sealed class ResultStoreTests
 
         Assert.Equal([Error, Reply], first.List(Slide));
         Assert.Equal([Error, Reply], second.List(Slide));
-        Assert.Empty(first.List(ExperimentSlide.Hedging));
+        Assert.Empty(first.List(ExperimentSlide.Reconnect));
     }
 
     [Theory]

@@ -13,7 +13,7 @@ public sealed class ExperimentCookieTests
     public void Results_AreReadBack_UntilTheNextTalk()
     {
         var own = OwnResults.None.With(ExperimentSlide.Defaults, new(ExperimentOutcome.Failed, 5503.2))
-            .With(ExperimentSlide.Hedging, new(ExperimentOutcome.Replied, 204));
+            .With(ExperimentSlide.Reconnect, new(ExperimentOutcome.Replied, 204));
         var http = new DefaultHttpContext();
 
         ExperimentCookie.Give(http, "first", own);
@@ -29,7 +29,7 @@ public sealed class ExperimentCookieTests
         var (id, store) = ($"{1:x32}", new ResultStore("first"));
         ExperimentResult lost = new(ExperimentOutcome.Failed, 5500), known = new(ExperimentOutcome.Failed, 1001);
         store.Add(ExperimentSlide.Defaults, AudienceView.Hash(id), lost, endedAt: 1);
-        store.Add(ExperimentSlide.Hedging, "a neighbour", lost, endedAt: 1);
+        store.Add(ExperimentSlide.Reconnect, "a neighbour", lost, endedAt: 1);
         var http = new DefaultHttpContext { Request = { Headers = { Cookie = $"cart={id}; experiment=first~~f1001.0~~" } } };
 
         var own = ExperimentCookie.Read(http.Request, store);

@@ -127,12 +127,12 @@ public sealed class RoomCardTests : IAsyncLifetime
     [InlineData("/room-card?framed=&site=site-a", false)]
     public async Task Stopwatch_IsOnThePhonesOfEveryShop_AndEveryPageHasTheVersion(string path, bool hasStopwatch)
     {
-        await ShowAsync(ExperimentSlide.Hedging);
+        await ShowAsync(ExperimentSlide.Reconnect);
 
         var card = (await host.GetAsync(path)).Body;
 
         Assert.Equal(hasStopwatch, card.Contains("/api/v1/experiment", StringComparison.Ordinal));
-        Assert.Contains("data-version=\"hedging\"", card, StringComparison.Ordinal);
+        Assert.Contains("data-version=\"reconnect\"", card, StringComparison.Ordinal);
     }
 
     [Fact]
