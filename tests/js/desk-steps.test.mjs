@@ -9,7 +9,7 @@ function modelOf(scene, { state = {}, edit = () => {}, isPresenter = true, ...ch
   const { feed, desk: view, now } = loadScene(scene);
   edit(feed);
   const room = { ...followCaption()(feed), ending: feed.outage.screen === "Live" ? null : feed.outage.ending, waits: "", now };
-  const desk = { view, sending: null, heldWait: null, ...state };
+  const desk = { view, sending: null, heldWait: null, takenHome: null, ...state };
   return guideOf(feed, room, { choices: { ...NO_CHOICES, ...choices }, isPresenter, speaker: null, isOnTop: false, desk });
 }
 
@@ -19,7 +19,7 @@ for (const [scene, question, experiment, act, filled] of [
   ["desk-watch", undefined, "Try a plain client", "Fail over to demo-clusterb", "experiment"],
   ["desk-question", "connections", undefined, "Fail over to demo-clusterb", "next"],
   ["desk-fail-over", undefined, "Open ten connections", "Repair demo-clustera", "experiment"],
-  ["desk-ending", undefined, undefined, "Next: Lose one pod", "next"],
+  ["desk-ending", undefined, undefined, "Next: Lose one pod", "takeHome"],
   ["plain-redis-silent", undefined, "Try a plain client", undefined, "experiment"],
   ["plain-redis-refused", undefined, undefined, undefined, null],
 ]) {
@@ -42,14 +42,25 @@ test("Button_UntilTheDeskHasCaughtUpWithTheFeed_KeepsWaiting", () => {
 
 test("Slide_IsShownOnlyAfterItsButtonWasPressed_AndOnlyWhileItFits", () => {
   assert.equal(modelOf("desk-watch").desk.slide, null);
-  assert.equal(modelOf("desk-watch", { slide: "hedging" }).desk.slide, null);
+  assert.equal(modelOf("desk-watch", { slide: "reconnect" }).desk.slide, null);
   const { desk } = modelOf("desk-watch", { slide: "defaults", state: { sending: "defaults" } });
   assert.deepEqual([desk.slide.experiment.slide, desk.slide.isWaiting, desk.experiment.isWaiting], ["defaults", true, true]);
 });
 
 test("TickedAct_WhenSelected_SaysWhatWasFoundInIt", () => {
   const { note } = modelOf("desk-fail-over", { act: "watch" }).entries;
-  assert.match(note.text, /^You predicted “works”\. The shop timed out.* With the defaults.* With a timeout/);
+  assert.match(note.text, /^You predicted “works”\. The shop timed out.* With the defaults.* With a short timeout/);
+});
+
+test("Ending_OffersItsPageToTakeHome_UntilThatHasBeenOpened", () => {
+  const { takeHome } = modelOf("desk-ending").desk;
+  const filled = ["an earlier outage", takeHome].map((takenHome) => modelOf("desk-ending", { state: { takenHome } }).layout.filled);
+  assert.deepEqual(filled, ["takeHome", "next"]);
+});
+
+test("Guide_AroundTheFailover_SaysWhatAFederatedServiceIs", () => {
+  assert.match(modelOf("desk-question").words.advice, /a federated Service: one address/);
+  assert.match(modelOf("desk-fail-over").words.text, /now uses testdb-federated/);
 });
 
 test("Ending_AfterACancelledLesson_SaysSo", () => {

@@ -63,7 +63,7 @@ test("Question_IsAskedOnThePhones_OrByShowOfHands", () => {
 
 test("Result_MarksWhatHappened_OnlyOnceItIsDecided", () => {
   assert.deepEqual(slideOf(table, "result-pods", { predictions: [decided] }, true), {
-    kind: "result", lead: "The shop…", headline: "Late.", foot: "1,000 of 3,000 predicted that",
+    kind: "result", lead: "The shop…", headline: "Late.", checks: [], foot: "1,000 of 3,000 predicted that",
     tallies: [
       { text: "works", count: 2000, share: 1, hasHappened: false }, { text: "times out", count: 1000, share: 0.5, hasHappened: true },
     ],
@@ -71,6 +71,12 @@ test("Result_MarksWhatHappened_OnlyOnceItIsDecided", () => {
   const closed = slideOf(table, "result-pods", { predictions: [{ ...decided, state: "closed", observed: null, result: null }] }, true);
   assert.deepEqual([closed.headline, closed.foot, closed.tallies.some(({ hasHappened }) => hasHappened)],
     ["The outage is about to show the answer.", "", false]);
+});
+
+test("Result_WithAnExplanation_HasItsHeadlineAndItsChecks", () => {
+  const explanation = { headline: "Late, although ready.", checks: [{ name: "PING", status: "Silent", text: "gets no reply" }] };
+  const { headline, checks } = slideOf(table, "result-pods", { predictions: [{ ...decided, explanation }] }, true);
+  assert.deepEqual({ headline, checks }, explanation);
 });
 
 test("Slide_WhoseFiguresAreOlderThanItself_IsNotDrawn", () => {
@@ -88,15 +94,15 @@ test("SlideLines_LeaveOutWhatWasNotObserved", () => {
   const cue = (id, ...lines) => ({ id, say: lines.map(([when, text]) => ({ when, text })) });
   const cues = [
     cue("result-pods", ["Any", "{result}"], ["Any", "{right} of {answered}."], ["Any", "So."]),
-    cue("hedging", ["IfAllReply", "All."], ["IfSomeFail", "Some."]),
+    cue("reconnect", ["IfAllReply", "All."], ["IfSomeFail", "Some."]),
   ];
   const linesOn = (slide, predictions, experiment) =>
     slideLinesOf(cues, table, talk({ slide, predictions }), experiment, { hasPhones: true });
   assert.deepEqual([decided, { ...decided, counts: {} }, open].map((prediction) => linesOn("result-pods", [prediction])),
     [["Late.", "1000 of 3000.", "So."], ["Late.", "So."], ["So."]]);
-  const served = { slide: "hedging", failed: 0, dots: ["replied"] };
+  const served = { slide: "reconnect", failed: 0, dots: ["replied"] };
   const rooms = [{}, { failed: 1 }, { dots: ["failed"] }, { dots: [] }, { slide: "timeout" }].map((change) => ({ ...served, ...change }));
-  assert.deepEqual(rooms.map((experiment) => linesOn("hedging", [], experiment)), [["All."], ["Some."], ["Some."], [], []]);
+  assert.deepEqual(rooms.map((experiment) => linesOn("reconnect", [], experiment)), [["All."], ["Some."], ["Some."], [], []]);
 });
 
 test("SlideLines_WhenNoPhoneTakesPart_SpeakOfTestClients", () => {

@@ -316,7 +316,7 @@ public sealed class ScreenWalk : IAsyncDisposable
         await RecordActAsync("Fail over", "Press forward", shop: "Serving");
         await RecordSlideAsync("one-connection", ".connections-phones");
         await RecordSlideAsync("result-connections", "[data-current]");
-        await RecordSlideAsync("hedging", ".connections-phones");
+        await RecordSlideAsync("reconnect", ".connections-phones");
         await ActButton.ClickAsync();
 
         await RecordActAsync("Repair", "Press forward", shop: "Serving");
@@ -387,7 +387,7 @@ public sealed class ScreenWalk : IAsyncDisposable
         await Expect(console.Locator("#caption")).ToContainTextAsync("You predicted");
         await RecordAsync("desk-watch", shop: "Silent");
         await Button("Try a plain client").ClickAsync();
-        await Button("Add a timeout").ClickAsync();
+        await Button("Shorten the timeout").ClickAsync();
         await Button("some").ClickAsync();
         await Expect(Button("some")).ToHaveAttributeAsync("aria-pressed", "true");
         await RecordAsync("desk-question", shop: "Silent");

@@ -50,7 +50,7 @@ internal sealed class ThreeClicks(IPage console)
     {
         await console.ClusterAction("Repair").ClickAsync();
         await console.DatabaseIsAsync("Serving");
-        await Expect(console.Locator(".button:visible")).ToHaveTextAsync("Next: Lose one pod");
+        await Expect(console.Locator(".button:visible")).ToHaveTextAsync("Open your page to take home");
         await Expect(console.Locator("#ending")).ToContainTextAsync("shop downtime");
         await Expect(console.Locator("#bands .step")).ToHaveTextAsync(["Break", "Fail over", "Repair"]);
     }

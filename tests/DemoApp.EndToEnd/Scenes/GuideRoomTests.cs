@@ -13,10 +13,10 @@ public sealed class GuideRoomTests(SceneFixture scenes)
 
     [Theory]
     [InlineData("start",
-        "works | is refused | times out | Break demo-clustera | The same with kubectl | Lessons and more | Start the talk")]
+        "works | gets connection refused | times out | Break demo-clustera | The same with kubectl | Lessons and more | Start the talk")]
     [InlineData("desk-watch", "Try a plain client | Fail over to demo-clusterb | The same with kubectl | Lessons and more | Start over")]
     [InlineData("desk-ending",
-        "Your page to take home | Go deeper with kubectl | Next: Lose one pod | Replay | Report | Lessons and more | Start over")]
+        "Go deeper with kubectl | Open your page to take home | Next: Lose one pod | Replay | Report | Lessons and more | Start over")]
     [InlineData("desk-lesson", "Lose one pod … | Cancel | Connect kubectl | Lessons and more | Start over")]
     [InlineData("talk-watch", "Next slide | Next act | Notes and more | Pause")]
     [InlineData("talk-takeaways", "Next: Lose one pod | Replay | Report | Lessons and more | Start over")]

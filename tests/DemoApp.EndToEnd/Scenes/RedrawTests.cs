@@ -42,7 +42,10 @@ public sealed class RedrawTests(SceneFixture scenes)
         }
 
         Assert.Equal(
-            ["Breaking demo-clustera …", "Try a plain client", "Fail over to demo-clusterb", "Open ten connections", "Next: Lose one pod"],
+            [
+                "Breaking demo-clustera …", "Try a plain client", "Fail over to demo-clusterb", "Open ten connections",
+                "Open your page to take home",
+            ],
             focused);
 
         Task<double[]> ReadEdgesAsync() => console.Page.Locator(parts)

@@ -59,7 +59,7 @@ internal static class Screens
     ];
 
     public static IReadOnlyList<string> Slides { get; } =
-        ["ask-pods", "result-pods", "defaults", "timeout", "ask-connections", "one-connection", "result-connections", "hedging"];
+        ["ask-pods", "result-pods", "defaults", "timeout", "ask-connections", "one-connection", "result-connections", "reconnect"];
 
     public static IReadOnlyList<Screen> All { get; } =
     [

@@ -24,9 +24,9 @@ public sealed class StageWindowTests(SceneFixture scenes)
     [Theory]
     [InlineData(1024, 768)]
     [InlineData(1280, 720)]
-    public async Task HedgingSlide_OnASmallProjector_HasItsCodeAndItsDrawing_WithoutScrolling(int width, int height)
+    public async Task ReconnectSlide_OnASmallProjector_HasItsCodeAndItsDrawing_WithoutScrolling(int width, int height)
     {
-        await using var stage = await scenes.OpenAsync("stage/talk-hedging");
+        await using var stage = await scenes.OpenAsync("stage/talk-reconnect");
 
         await stage.ResizeAsync(new(width, height));
 

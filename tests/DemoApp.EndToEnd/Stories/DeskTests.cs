@@ -28,7 +28,7 @@ public sealed class DeskTests
             "the first result", async () => $"{(await ReadAsync(program))["result"]}",
             result => result.StartsWith("You predicted “works”. The shop timed out", StringComparison.Ordinal));
         await StopsAtAsync(program, "defaults");
-        Assert.Equal(409, (await CallAsync(program, "/slides/hedging")).Status);
+        Assert.Equal(409, (await CallAsync(program, "/slides/reconnect")).Status);
         Assert.InRange((double)(await SendAsync(program, "defaults"))["bars"]![0]!["waitedMs"]!, 4000, double.MaxValue);
         await StopsAtAsync(program, "timeout");
         Assert.Equal(1, (int)(await SendAsync(program, "timeout"))["failed"]!);
@@ -38,8 +38,10 @@ public sealed class DeskTests
         await program.DoAsync(Federate);
         await StopsAtAsync(program, "one-connection");
         Assert.Null((await ReadAsync(program))["result"]);
+        Assert.DoesNotContain("Some got a reply", $"{await ReadAsync(program)}", StringComparison.Ordinal);
         await SendUntilAsync(program, "one-connection", replied => replied is > 0 and < 10);
-        await SendUntilAsync(program, "hedging", replied => replied == 10);
+        await SendUntilAsync(program, "reconnect", replied => replied == 10);
+        Assert.Matches("^It took .* until all 10 had a reply", $"{(await ReadAsync(program))["slides"]![1]!["experiment"]!["conclusion"]}");
         await StopsAtAsync(program, "");
         Assert.StartsWith("You predicted “all”. Some got a reply", $"{(await ReadAsync(program))["result"]}", StringComparison.Ordinal);
 
@@ -107,6 +109,29 @@ public sealed class DeskTests
         Assert.Equal(["defaults", "timeout"], slides.Select(slide => $"{slide!["experiment"]!["slide"]}"));
         Assert.Equal(1, (int)(await SendAsync(program, "timeout"))["failed"]!);
         redis.Signal(Signals.Kill);
+    }
+
+    [Fact]
+    public async Task Desk_UnderTheManualsAcl_SendsNothingThatRedisRefuses()
+    {
+        using var redis = new PlainRedis();
+        await redis.StartAsync(
+            "--user", "shop", "on", ">password", "~shop:*", "+@read", "+@write", "+@connection", "+info", "&shop:*", "+@pubsub");
+        await using var program = OwnSetup.Start("--redis", $"redis://shop:password@{redis.Address}");
+        await program.BannerAsync();
+        await program.StatusBecomesAsync("/", 200);
+        await ReadAsync(program);
+
+        redis.Signal(Signals.Stop);
+        await StopsAtAsync(program, "defaults");
+        var request = CallAsync(program, "/slides/defaults");
+        await Until.SeenAsync(
+            "the request", async () => (await ReadAsync(program))["slides"]![0]!, slide => (bool)slide["isWaiting"]! || request.IsCompleted);
+        redis.Signal(Signals.Continue);
+        await request;
+        await program.StatusBecomesAsync("/", 200);
+
+        Assert.Equal("", (await redis.CallAsync("ACL", "LOG")).Succeeded().Output.Trim());
     }
 
     /// <param name="stop">The id of the question or of the experiment's slide, or nothing.</param>

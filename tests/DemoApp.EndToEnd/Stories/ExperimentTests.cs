@@ -38,9 +38,9 @@ public sealed class ExperimentTests
 
         await PlayAsync(program, talk, "federate", "one-connection");
         await RoomBecomesAsync(program, replied: count => count is > 0 and < 16);
-        await ShowAsync(program, talk, "hedging");
+        await ShowAsync(program, talk, "reconnect");
         await RoomBecomesAsync(program, replied: count => count == 16);
-        await BecomesAsync(program, "hedging 16 0");
+        await BecomesAsync(program, "reconnect 16 0");
 
         var audience = JsonNode.Parse((await program.PageAsync("/api/v1/audience")).Body)!;
         Assert.Equal((0, 0), ((int)audience["attendees"]!, (int)audience["writes"]!["acknowledged"]!));
@@ -63,7 +63,7 @@ public sealed class ExperimentTests
 
         await Until.SeenAsync("the slide", () => SendAsync(restarted, 1), response => response.Status == 200);
         await RoomBecomesAsync(restarted, replied: count => count is > 0 and < 16);
-        await ShowAsync(restarted, talk, "hedging");
+        await ShowAsync(restarted, talk, "reconnect");
         await RoomBecomesAsync(restarted, replied: count => count == 16);
     }
 

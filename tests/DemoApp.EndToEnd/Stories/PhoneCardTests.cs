@@ -115,8 +115,8 @@ public sealed class PhoneCardTests
         await program.AskAsync("", $"/{talk}/next?act=federate");
         await ShowAsync(program, talk, "one-connection");
         await Expect(phone.Locator("#slide-one-connection")).ToContainTextAsync("Does your neighbour's?");
-        await ShowAsync(program, talk, "hedging");
-        await Expect(phone.Locator("#slide-hedging[data-outcome=replied]")).ToBeInViewportAsync();
+        await ShowAsync(program, talk, "reconnect");
+        await Expect(phone.Locator("#slide-reconnect[data-outcome=replied]")).ToBeInViewportAsync();
         await axe.CheckAsync(phone, "the shop with a stopwatch");
         await WeighAsync(browsers, program, "first-visit-shop-stopwatch", Experiment);
 

@@ -80,7 +80,7 @@ public sealed class PredictionTests
         Assert.Equal(2, takeaways.Split("You predicted").Length - 1);
         await Until.SeenAsync(
             "the report's line", async () => (await restarted.PageAsync("/report")).Body,
-            page => page.Contains("Attendees predicted: works 2, is refused 0, times out 1. The shop timed out", StringComparison.Ordinal));
+            page => page.Contains("predicted: works 2, gets connection refused 0, times out 1. The shop timed", StringComparison.Ordinal));
 
         Task ShowAsync(string slide) => Until.SeenAsync(
             $"the slide {slide}", () => program.AskAsync("", $"/{talk}/slides/{slide}"), answer => answer.Status == HttpStatusCode.OK);

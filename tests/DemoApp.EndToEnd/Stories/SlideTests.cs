@@ -17,7 +17,7 @@ public sealed class SlideTests
         Assert.Equal(HttpStatusCode.BadRequest, (await program.AskAsync("""{"kind":"story","slides":true}""")).Status);
         var talk = await program.BeginAsync(Talk);
         await BecomesAsync(program, talk, "ask-pods, none shown");
-        Assert.Equal(HttpStatusCode.Conflict, (await program.AskAsync("", $"/{talk}/slides/hedging")).Status);
+        Assert.Equal(HttpStatusCode.Conflict, (await program.AskAsync("", $"/{talk}/slides/reconnect")).Status);
 
         await program.AskAsync("", $"/{talk}/slides/ask-pods");
         await BecomesAsync(program, talk, "ask-pods, ask-pods shown");

@@ -43,6 +43,18 @@ public sealed class SlideTableTests
     }
 
     [Fact]
+    public void Talk_ThatAnEarlierReleaseLeftOnHedging_ShowsTheClusters_AndOffersReconnect()
+    {
+        const string FailedOver = $"{Silent}, silent federated route=testdb-federated";
+        var stored = Play($"Repair; hedging; {FailedOver}") with { Slides = ["one-connection", "hedging"], Slide = "hedging" };
+
+        var story = StorySlides.Follow(stored, Observe(FailedOver));
+
+        Assert.Equal(["one-connection", "reconnect"], story.Slides);
+        Assert.Null(story.Slide);
+    }
+
+    [Fact]
     public void Slide_OfAnotherWait_IsNotShown() => Assert.Null(StorySlides.Show(Play("Break; ; ok"), "reconnect").Slide);
 
     [Fact]

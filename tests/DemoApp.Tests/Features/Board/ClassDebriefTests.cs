@@ -23,7 +23,7 @@ public sealed class ClassDebriefTests
         ]).Debrief;
 
         Assert.Equal(
-            [new("works", "works", 6, 0), new("refused", "is refused", 4, 1), new TallyAnswer("timesOut", "times out", 1, 2)],
+            [new("works", "works", 6, 0), new("refused", "gets connection refused", 4, 1), new TallyAnswer("timesOut", "times out", 1, 2)],
             debrief.Tallies[0].Answers);
         Assert.Equal(
             [(3, "11 predictions. The tick marks what happened."), (0, "No team has got this far yet.")],

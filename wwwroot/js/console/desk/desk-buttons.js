@@ -24,6 +24,7 @@ export function createDeskButtons({ onAnswer, onTry, onTakeHome }) {
   function showAnswers({ id, answers: choices, predicted }) {
     keyed(answers, choices.map((choice) => choice.id), () => el("button.button-quiet", { type: "button" })).forEach(({ node }, i) => {
       setText(node, choices[i].text);
+      node.dataset.answer = choices[i].id;
       node.ariaPressed = String(choices[i].id === predicted);
       setPress(node, () => onAnswer(id, choices[i].id));
     });

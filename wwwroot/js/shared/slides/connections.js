@@ -7,11 +7,13 @@ import { drawDots } from "./dots.js";
 /** @import { Experiment } from "../../../../tests/checks/types/api.js" */
 /** @typedef {NonNullable<Experiment["connections"]>} Connections */
 
+const FEW_DOTS = 20;
+
 /** @param {Connections} connections */
 export function drawConnections({ service, stuck, served, silent, serving }) {
   // Both groups get dots of one size, so that their areas can be compared. It stays the same while phones move between them.
   const places = (stuck?.dots.length ?? 0) + (served?.dots.length ?? 0), total = (stuck?.count ?? 0) + (served?.count ?? 0);
-  const drawing = el("div.connections", { "data-ends-at-service": !(silent && serving) },
+  const drawing = el("div.connections", { "data-ends-at-service": !(silent && serving), "data-few": places <= FEW_DOTS },
     ...(stuck ? drawLane(stuck, "stuck", places, total) : []),
     ...(served ? drawLane(served, "served", places, total) : []),
     el("p.connections-service", {}, el("b", {}, "Service"), " ", el("code", {}, service)),

@@ -23,7 +23,7 @@ internal sealed record DeskView
     /// <summary>What this outage has shown so far, in order.</summary>
     public ImmutableArray<DeskFinding> Findings { get; init; } = [];
 
-    /// <summary>Whether the page to take home has the presenter's own waits.</summary>
+    /// <summary>Whether the page to take home has the presenter's own waits, and no later failure has ended since.</summary>
     public bool HasWaits { get; init; }
 
     /// <param name="describe">Words an experiment's slide from the round's results.</param>

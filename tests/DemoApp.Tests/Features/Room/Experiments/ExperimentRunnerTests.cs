@@ -43,5 +43,22 @@ public sealed class ExperimentRunnerTests
         Assert.Equal([new(ExperimentOutcome.Replied, 0)], phones.List(ExperimentSlide.Timeout));
     }
 
+    [Fact]
+    public async Task Request_WhoseClientIsStillStarting_WaitsOnlyFromItsCall()
+    {
+        var time = new TestClock();
+        var trial = CreateTrial(ExperimentSlide.Defaults) with { Connect = _ => PassAsync(seconds: 5), Client = _ => PassAsync(seconds: 2) };
+
+        var ended = await new ExperimentRunner(time).Send(trial, Party.Phones, anna).Ended;
+
+        Assert.Equal(2000, ended.Result.WaitedMs);
+
+        Task PassAsync(int seconds)
+        {
+            time.Advance(TimeSpan.FromSeconds(seconds));
+            return Task.CompletedTask;
+        }
+    }
+
     private Trial CreateTrial(ExperimentSlide slide) => new(new(slide, "a"), _ => reply.Task, phones, testClients);
 }

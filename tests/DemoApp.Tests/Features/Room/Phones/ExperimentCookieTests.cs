@@ -37,10 +37,18 @@ public sealed class ExperimentCookieTests
         Assert.Equal((2, lost, known), (own.BySlide.Count, own.Find(ExperimentSlide.Defaults), own.Find(ExperimentSlide.Timeout)));
     }
 
+    [Fact]
+    public void Cookie_OfAReleaseWithHedging_KeepsItsOtherResults_AndHasNoneForReconnect()
+    {
+        var own = Read("experiment=first~f5503.2~f1001.0~f1000.4~r204.0", talk: "first");
+
+        Assert.Equal([5503.2, 1001.0, 1000.4, null], ExperimentSlide.InOrder.Select(slide => own.Find(slide)?.WaitedMs));
+    }
+
     [Theory]
     [InlineData("")]
     [InlineData("experiment=first")]
-    [InlineData("experiment=first~x12~f~rNaN~f-1~r5")]
+    [InlineData("experiment=first~x12~f~rNaN~r5~f-1~r5")]
     [InlineData("experiment=first~r1e9~f<b>~f999999999999999999999999999999999")]
     public void Cookie_ThatWasEdited_HasNoResult(string cookie) => Assert.Empty(Read(cookie, talk: "first").BySlide);
 

@@ -135,6 +135,17 @@ public sealed class RoomCardTests : IAsyncLifetime
         Assert.Contains("data-version=\"reconnect\"", card, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("timeout", true)]
+    [InlineData("one-connection", false)]
+    public async Task Result_FromBeforeARestart_StaysUnlessItIsAboutAConnection(string slide, bool stays)
+    {
+        host.Cookies.Add(host.Client.BaseAddress!, new Cookie("experiment", "talk~~f450.0~f450.0~~"));
+        await ShowAsync(ExperimentSlide.Find(slide)!);
+
+        Assert.Equal(stays, (await host.GetAsync(Path)).Body.Contains("450 ms", StringComparison.Ordinal));
+    }
+
     [Fact]
     public void Takeaways_ReplaceATeamsLastResult_ButNoOpenQuestion()
     {
