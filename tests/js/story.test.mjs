@@ -39,11 +39,11 @@ test("Cue_AfterTheRepair_AnnouncesTheTakeawaysAndTheReset", () => {
 });
 
 test("Finale_HasThisOutagesTakeaways_AndClaimsOnlyALessonThatWentAsAnnounced", () => {
-  const notes = { cues: [{ say: [{ text: "lead" }, { text: "of the lab" }] }], lessons: [{ id: "pod", playing: "now", result: "routine" }] };
+  const notes = { cues: [{ say: [{ text: "of the lab" }] }], lessons: [{ id: "pod", playing: "now", result: "routine" }] };
   const lesson = { id: "pod", title: "Pod", headline: "seen", text: "why", finishedAt: AT };
   const linesAt = (shown, waits = "") => finaleOf(notes, { takeaways: ["a", "b"], waits, lesson: shown }).lines;
-  assert.deepEqual(linesAt(null), ["lead", "**a**", "**b**"]);
-  assert.deepEqual(linesAt(null, "waited"), ["lead", "**a**", "**b**", "waited"]);
+  assert.deepEqual(linesAt(null), ["**a**", "**b**"]);
+  assert.deepEqual(linesAt(null, "waited"), ["**a**", "**b**", "waited"]);
   assert.deepEqual(linesAt({ ...lesson, finishedAt: null }), ["now"]);
   assert.deepEqual(linesAt({ ...lesson, asAnnounced: true }), ["**seen**", "routine"]);
   assert.deepEqual(linesAt({ ...lesson, asAnnounced: false }), ["**seen**", "why"]);

@@ -5,7 +5,11 @@ internal static class Takeaways
 {
     /// <summary>Those of the lab's outage, whose database is silent behind ready pods.</summary>
     public static ImmutableArray<string> Usual { get; } =
-        ["Ready pods are not a working database.", "Every call needs a timeout.", "The replica has to exist before the outage."];
+    [
+        "Ready pods are not a working database.",
+        "Every call needs a short timeout.",
+        "A failover needs a second copy, and a client that reconnects.",
+    ];
 
     /// <param name="incident">Null if it is no longer known.</param>
     public static ImmutableArray<string> Of(ClusterIncident? incident) =>

@@ -33,7 +33,7 @@ public sealed class RealProfileTests
         var live = JsonNode.Parse(await demo.Http.GetStringAsync("/api/v1/live", TestContext.Current.CancellationToken))!;
         // The workshop's database is never silent. One that returns by itself may serve again before any call has timed out.
         var hasTimedOut = isCurrent && (bool)live["clusters"]![0]!["diagnosis"]!["incident"]!["timedOut"]!;
-        var takeaway = hasTimedOut ? "Every call needs a timeout." : "Every call needs error handling.";
+        var takeaway = hasTimedOut ? "Every call needs a short timeout." : "Every call needs error handling.";
         Assert.Equal(takeaway, $"{live["outage"]!["ending"]!["takeaways"]![1]}");
         foreach (var lesson in (string[])["lose-one-pod", "break-prepared", "cut-the-link"])
         {

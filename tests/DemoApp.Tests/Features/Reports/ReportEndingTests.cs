@@ -20,7 +20,11 @@ public sealed class ReportEndingTests
     public void Story_HasTheThreeTakeaways_AndSoHasTheSample()
     {
         string[] takeaways =
-            ["Ready pods are not a working database.", "Every call needs a timeout.", "The replica has to exist before the outage."];
+        [
+            "Ready pods are not a working database.",
+            "Every call needs a short timeout.",
+            "A failover needs a second copy, and a client that reconnects.",
+        ];
 
         Assert.Equal(takeaways, EventEnrichment.Add(Story).Takeaways?.ToArray());
         Assert.Equal(takeaways, JsonNode.Parse(Sample)!["takeaways"]!.AsArray().GetValues<string>());

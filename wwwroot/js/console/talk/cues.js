@@ -115,7 +115,7 @@ export function finaleOf(notes, { takeaways, waits, lesson, hasPhones }) {
     const { say } = notes.cues[notes.cues.length - 1];
     // The notes have the lab's takeaways, which give way to those of this outage. How the room gets the page depends on its phones.
     const aboutPage = say.find(({ when }) => when === (hasPhones ? "WithPhones" : "WithoutPhones"))?.text ?? "";
-    const lines = [say[0].text, ...takeaways.map((takeaway) => `**${takeaway}**`), waits, aboutPage];
+    const lines = [...takeaways.map((takeaway) => `**${takeaway}**`), waits, aboutPage];
     return { title: "Takeaways", lines: lines.filter(Boolean) };
   }
   const cue = notes.lessons.find(({ id }) => id === lesson.id);
