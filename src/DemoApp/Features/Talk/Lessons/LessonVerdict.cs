@@ -10,6 +10,9 @@ internal static class LessonVerdict
     /// <summary>If the lost pod served the database, requests fail until another pod has taken over. A longer gap is an outage.</summary>
     private const int MaxTakeoverSeconds = 5;
 
+    /// <summary>Without this, "0 visits lost" would suggest that Active-Active keeps every write.</summary>
+    private const string WhyCountsMeet = "The shops' own counts add up. Of two SETs on one key, one would be lost.";
+
     public static LessonView OfLostPod(LessonView view, LessonMeasurements measured)
     {
         var seconds = measured.Run.DowntimeSeconds;
@@ -53,10 +56,11 @@ internal static class LessonVerdict
         // Attendees go on visiting until the lesson ends, and the total includes those visits.
         var visitsAfter = atEnd.CountAdded(apart);
         var afterwards = visitsAfter > 0 ? $" After it: {Number(visitsAfter)}." : "";
+        var why = problem is null ? $" {WhyCountsMeet}" : "";
         return view with
         {
             Headline = problem ?? "The counts drifted apart, and met again.",
-            Text = $"{cut} Visits before the cut: {visitsBefore}. During it: {visitsDuring}.{afterwards}",
+            Text = $"{cut} Visits before the cut: {visitsBefore}. During it: {visitsDuring}.{afterwards}{why}",
             AsAnnounced = problem is null,
             Counts = EndCutAt(apart, view.Counts),
             Figures =

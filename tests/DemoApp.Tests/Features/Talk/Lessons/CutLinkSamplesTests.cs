@@ -26,7 +26,7 @@ public sealed class CutLinkSamplesTests
 
         var view = LessonVerdict.OfCutLink(new("id", "title", "a", "", "") { Counts = samples }, measured);
 
-        Assert.EndsWith("Visits before the cut: 20. During it: 30 in a and 14 in b.", view.Text, StringComparison.Ordinal);
+        Assert.Contains("Visits before the cut: 20. During it: 30 in a and 14 in b.", view.Text, StringComparison.Ordinal);
         Assert.Equal([false, true, true, true, false, false], view.Counts.Select(sample => sample.IsCut));
     }
 
@@ -44,7 +44,7 @@ public sealed class CutLinkSamplesTests
         var view = LessonVerdict.OfCutLink(new("id", "title", "a", "", "") { Counts = [new(24, true, apart.Totals)] }, measured);
 
         Assert.Equal(Pair(463 + 12, 463 + 27), view.Counts[0].Visits);
-        Assert.EndsWith("Visits before the cut: 463. During it: 12 in a and 27 in b.", view.Text, StringComparison.Ordinal);
+        Assert.Contains("Visits before the cut: 463. During it: 12 in a and 27 in b.", view.Text, StringComparison.Ordinal);
     }
 
     private static VisitCounts Counts(ImmutableDictionary<string, long> inA, ImmutableDictionary<string, long> inB) =>
