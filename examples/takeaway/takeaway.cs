@@ -1,57 +1,77 @@
 #:package StackExchange.Redis@4.0.39
-#:package Polly.Core@8.9.1
 #:property PublishAot=false
 using System.Diagnostics;
-using Polly;
 using StackExchange.Redis;
+using StackExchange.Redis.Availability;
 
-if (args.Length is < 1 or > 4)
+if (args.Length == 0)
 {
-    Console.WriteLine("Give one to four addresses, as HOST:PORT.");
+    Console.WriteLine("Give each copy's HOST:PORT, nearest first.");
     return 2;
 }
 
-// Four connections take the addresses in turn: one for the first
-// attempt, and one for each of the three hedged attempts.
-// "configChannel=" turns off a second socket, for pub/sub, which a
-// Service might send to another database than the first.
-var options = "abortConnect=false,configChannel=," +
-    "connectTimeout=2000,connectRetry=1";
-var connections = Enumerable.Range(0, 4)
-    .Select(index => $"{args[index % args.Length]},{options}")
-    .Select(text => ConnectionMultiplexer.ConnectAsync(text))
-    .ToArray();
-await Task.WhenAny(connections);
+// The healthy member with the highest weight gets every command.
+var members = args.Select(CreateMember).ToArray();
+if (members.Length > 1)
+{
+    // A repaired database needs time to catch up with the others.
+    // In that minute it is not used, even if the others fail too.
+    members[0].FailbackDelay = TimeSpan.FromMinutes(1);
+}
 
-// After an error or 200 ms of silence, Polly starts another attempt.
-var delay = TimeSpan.FromMilliseconds(200);
-var pipeline = new ResiliencePipelineBuilder<RedisValue>()
-    .AddTimeout(TimeSpan.FromSeconds(1))
-    .AddHedging(new() { Delay = delay, MaxHedgedAttempts = 3 })
-    .Build();
+// The group PINGs each member, and leaves one that does not reply.
+var halfSecond = TimeSpan.FromMilliseconds(500);
+var checks = new MultiGroupOptions.Builder
+{
+    HealthCheckInterval = halfSecond,
+    HealthCheck = new HealthCheck.Builder { ProbeTimeout = halfSecond },
+};
+await using var group =
+    await ConnectionMultiplexer.ConnectGroupAsync(members, checks);
+
+// This repeats a GET or a SET, but not an INCR that may have run.
+var db = group.GetDatabase().WithRetry(new RetryPolicy.Builder
+{
+    MaxAttempts = 3,
+    FailoverDelay = TimeSpan.FromSeconds(1),
+    JitterMax = TimeSpan.FromMilliseconds(100),
+});
 
 var replies = 0;
 for (var request = 0; request < 10; request++)
 {
     var clock = Stopwatch.StartNew();
-    var next = 0;
     try
     {
-        await pipeline.ExecuteAsync(async token =>
-        {
-            // Each attempt takes the next connection. A connect
-            // takes no token, so WaitAsync ends the wait for it.
-            var redis = await connections[next++].WaitAsync(token);
-            return await redis.GetDatabase().Strings
-                .GetAsync("hello", cancellationToken: token);
-        });
+        await db.Strings.GetAsync("hello");
         replies++;
-        Console.WriteLine($"Reply in {clock.ElapsedMilliseconds} ms");
+        Console.WriteLine($"Reply in {clock.ElapsedMilliseconds} ms " +
+            $"from {group.ActiveMember?.Name}");
     }
-    catch (Exception error)
+    catch (Exception e) when (e is RedisException or TimeoutException)
     {
-        Console.WriteLine($"No reply: {error.Message}");
+        // A cache would ask its source here, and a store answer 503.
+        Console.WriteLine($"No reply: {e.Message}");
     }
+    await Task.Delay(halfSecond);
 }
 Console.WriteLine($"{replies} of 10 requests got a reply.");
 return replies == 10 ? 0 : 1;
+
+ConnectionGroupMember CreateMember(string address, int index)
+{
+    var options = ConfigurationOptions.Parse(address);
+    // A call waits 5 s by default.
+    options.SyncTimeout = options.AsyncTimeout = 400;
+    // Each heartbeat checks for timeouts.
+    options.HeartbeatInterval = TimeSpan.FromMilliseconds(100);
+    // Give up a silent connect after 1 s.
+    options.ConnectTimeout = 1000;
+    // Try again soon, however long it takes.
+    options.ReconnectRetryPolicy = new LinearRetry(500);
+    // Wait for one attempt at the start.
+    options.ConnectRetry = 1;
+    // Start even while Redis is down.
+    options.AbortOnConnectFail = false;
+    return new(options) { Weight = args.Length - index };
+}

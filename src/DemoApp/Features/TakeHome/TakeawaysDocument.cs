@@ -1,72 +1,70 @@
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Room.Experiments;
 using static DemoApp.Features.TakeHome.Block;
 
 namespace DemoApp.Features.TakeHome;
 
-/// <summary>The text of the page to take home. It says only what was observed, and names nothing that its reader cannot get.</summary>
+/// <summary>
+/// The text of the page to take home: the takeaways, and five things to do. Its reader may have heard a talk or sat at a desk, so it
+/// mentions neither. Folded, it has to fit three screens of a phone.
+/// </summary>
 internal static class TakeawaysDocument
 {
     public const string Title = "To take home";
-    public const string Subtitle = "What a Redis outage teaches about your own service.";
-
-    /// <summary>The talk and the manual have the same words, which a test checks.</summary>
-    public const string WhenToUsePolly = "With one Redis, the client's own timeouts are enough. "
-        + "Use Polly when a call may go to a second database, because its timeout limits all attempts together.";
+    public const string Subtitle = "From DemoApp, the database outage you can click.";
 
     /// <param name="ending">Null once the screens have moved on. The takeaways are then those of the usual outage.</param>
     /// <param name="link">The presenter's address for the materials, if there is one.</param>
-    public static ImmutableArray<Block> Create(Ending? ending, ImmutableArray<Guess> guesses, OwnResults own, string? link)
+    /// <param name="isSecureContext">Whether the browser got the page over HTTPS or from its own machine.</param>
+    public static ImmutableArray<Block> Create(Ending? ending, ReaderResults results, string? link, bool isSecureContext)
     {
-        var headlines = ending is { Takeaways.Length: 3 } ? ending.Takeaways : Takeaways.Usual;
-        var results = ReaderResults.Create(guesses, own);
+        var takeaways = ending is { Takeaways.Length: 3 } ? ending.Takeaways : Takeaways.Usual;
         return
         [
-            new Heading("With one Redis, set the client's timeouts"),
-            new Paragraph("By default, StackExchange.Redis waits 5 s for a Redis that does not answer. With these options, a call fails "
-                + "after about half a second, and your service starts even while Redis is down:"),
-            new Code(ShownCode.ReadRegion("options")),
-            new Paragraph(WhenToUsePolly),
-            new Paragraph("To try your own service, make the Redis on your laptop silent for ten seconds, and time one request:"),
-            new Code([new("redis-cli CLIENT PAUSE 10000", IsNew: false)]),
-
-            new Heading($"1. {headlines[0]}"),
+            new Takeaway(1, takeaways[0]),
             .. Observe(results.Pods),
-            new Paragraph("Kubernetes only knows that a pod runs. To know whether the database works, ask the database, and wait at "
-                + "most 1,000 ms. This and the following code need StackExchange.Redis 4:"),
-            new Code(ShownCode.ReadRegion("ping")),
-
-            new Heading($"2. {headlines[1]}"),
+            new Takeaway(2, takeaways[1]),
             .. Observe(results.Timeouts),
-            new Paragraph("A silent database sends no error, so the caller has to stop waiting. The options above do that."),
-
-            new Heading($"3. {headlines[2]}"),
+            new Takeaway(3, takeaways[2]),
             .. Observe(results.Failover),
-            new Paragraph("You can fail over only to a replica that already has your data, so set it up while all is well."),
-            new Paragraph("Your client must also reach it. A Kubernetes Service chooses a database for each connection, and not for each "
-                + "request, so a connection to the silent one stays stuck until the client gives it up."),
 
-            .. DescribeProgram(),
-            .. DescribeLink(link),
+            new Heading("On Monday"),
+            new ToDo("Pause your Redis, and time one request"),
+            new Paragraph("On your laptop, silence it for ten seconds:"),
+            Code.FromLine("redis-cli CLIENT PAUSE 10000"),
+
+            new ToDo("Give your client short timeouts"),
+            new Paragraph("In C#, with StackExchange.Redis:"),
+            new Code(ShownCode.ReadRegion("options")),
+            new Paragraph("These values are too short for slow or blocking commands, and for a distant Redis. Keep the timeout above "
+                + "your slowest command. In a cloud, allow five seconds for a connect."),
+            .. OtherClients.Describe(),
+
+            new ToDo("Handle the error"),
+            new Paragraph("A cache asks its source. A store answers 503. Repeat only what may run twice, a few times, "
+                + "after a random pause."),
+
+            new ToDo("With a second copy, let the client leave the dead one"),
+            new Paragraph("Behind one address, the options above do that. With two, use the library's connection group, "
+                + "ConnectGroupAsync. It copies no data, and cannot tell whether a write without a reply has run."),
+            .. ProgramToCopy.Describe(isSecureContext),
+
+            new ToDo("Rehearse it"),
+            new Paragraph("DemoApp starts your service with COMMAND, takes its Redis away, and checks that URL recovers:"),
+            Code.FromLine("demoapp test --url URL -- COMMAND"),
+            .. DescribeSource(link),
         ];
     }
 
-    private static Block[] DescribeProgram() =>
-    [
-        new Heading("A complete program"),
-        new Paragraph("Save this as takeaway.cs in an empty folder. It needs the .NET SDK 10 or later, and fetches its own packages."),
-        new Code(ShownCode.ReadFile("takeaway.cs")),
-        new Paragraph("Install redis-server, and run these commands in that folder, in Bash or zsh (on Windows, in WSL). They start two "
-            + "servers, pause the first, run the program twice, and end both servers."),
-        new Code([.. ShownCode.ReadFile("try.sh").Where(line => !line.Text.StartsWith("#!", StringComparison.Ordinal))]),
-        new Paragraph("With the paused server's address alone, no request gets a reply. With both addresses, each gets one after about "
-            + "200 ms. These two servers share no data. In your service, give it the addresses of replicas of one database, or the one "
-            + "address of the Service in front of them. A Service that picks at random between two sends all four connections to the "
-            + "silent one in one start of 16."),
-    ];
+    private static Block[] DescribeSource(string? link)
+    {
+        if (link is null)
+        {
+            return [new Paragraph("If you do not have DemoApp, ask the presenter.")];
+        }
+        return [new Paragraph("The presenter's materials are here:"), new Link(link)];
+    }
 
-    private static Block[] DescribeLink(string? link) => link is null ? [] : [new Heading("The talk's materials"), new Link(link)];
-
-    private static IEnumerable<Block> Observe(ImmutableArray<string> sentences) => sentences.Select(text => new Observation(text));
+    private static Block[] Observe(ImmutableArray<string> sentences) =>
+        sentences.IsEmpty ? [] : [new Observation(string.Join(' ', sentences))];
 }

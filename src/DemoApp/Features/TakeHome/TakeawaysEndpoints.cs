@@ -25,10 +25,15 @@ internal static class TakeawaysEndpoints
 
         http.Response.Headers.CacheControl = "no-store";
         var decided = guesses.Where(guess => guess.Asked.State == PredictionState.Decided).ToImmutableArray();
-        var blocks = TakeawaysDocument.Create(outage.Ending, decided, results, services.GetRequiredService<StageOptions>().Link);
+        var link = services.GetRequiredService<StageOptions>().Link;
+        var blocks = TakeawaysDocument.Create(outage.Ending, ReaderResults.Create(decided, results), link, IsSecureContext(http.Request));
         var styles = InlineStyles.Allow(http, "/css/takeaways.css");
         return new(TakeawaysPage.Create(new() { Blocks = blocks, Styles = styles }));
     }
+
+    /// <summary>A browser decides that by the address that it shows, and not by where the connection leads.</summary>
+    private static bool IsSecureContext(HttpRequest request) =>
+        request.IsHttps || (Uri.TryCreate($"http://{request.Host}", UriKind.Absolute, out var address) && address.IsLoopback);
 
     private static (IEnumerable<Guess> Guesses, OwnResults Results) ReadAttendee(HttpContext http)
     {

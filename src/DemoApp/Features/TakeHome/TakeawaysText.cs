@@ -12,18 +12,22 @@ internal static class TakeawaysText
 
     public static string Render(IEnumerable<Block> blocks)
     {
-        string[] parts = [Underline(TakeawaysDocument.Title, '='), TakeawaysDocument.Subtitle, .. blocks.Select(Render)];
+        string[] parts = [Underline(TakeawaysDocument.Title, '='), TakeawaysDocument.Subtitle, .. blocks.SelectMany(Render)];
         return $"{string.Join("\n\n", parts)}\n";
     }
 
-    private static string Render(Block block) => block switch
+    private static IEnumerable<string> Render(Block block) => block switch
     {
-        Block.Heading heading => $"\n{Underline(heading.Text, '-')}",
-        Block.Paragraph paragraph => paragraph.Text,
-        Block.Observation observation => $"> {observation.Text}",
+        Block.Heading heading => [$"\n{Underline(heading.Text, '-')}"],
+        Block.Takeaway takeaway => [$"{takeaway.Number}. {takeaway.Text}"],
+        Block.ToDo toDo => [$"\n[ ] {toDo.Text}"],
+        Block.Paragraph paragraph => [paragraph.Text],
+        Block.Observation observation => [$"> {observation.Text}"],
         // Code has no indent, because a directive such as #:package must begin its line.
-        Block.Code code => $"```\n{string.Join('\n', code.Lines.Select(line => line.Text))}\n```",
-        Block.Link link => link.Address,
+        Block.Code code => [$"```\n{code.Text}\n```"],
+        Block.Fold fold => [$"### {fold.Title}", .. fold.Blocks.SelectMany(Render)],
+        Block.Download => [],
+        Block.Link link => [link.Address],
     };
 
     private static string Underline(string text, char mark) => $"{text}\n{new string(mark, text.Length)}";

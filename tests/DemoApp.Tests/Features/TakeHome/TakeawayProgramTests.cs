@@ -1,8 +1,4 @@
-using System.Diagnostics;
-using System.Net;
-using System.Net.Sockets;
 using DemoApp.Features.Room.Experiments;
-using DemoApp.Features.TakeHome;
 using DemoApp.Tests.Features.Shop;
 using DemoApp.Tests.Redis.Routes;
 using StackExchange.Redis;
@@ -10,37 +6,67 @@ using Xunit;
 
 namespace DemoApp.Tests.Features.TakeHome;
 
-/// <summary>Runs the code of the page to take home, as a reader copies it into an empty folder.</summary>
-public sealed class TakeawayProgramTests : IDisposable
+/// <summary>
+/// Runs the code of the page to take home against real servers. A busy machine may let single requests time out, so only the full tier
+/// demands a reply to each.
+/// </summary>
+public sealed class TakeawayProgramTests(TakeawayProgram program) : IClassFixture<TakeawayProgram>
 {
-    private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory();
-    private readonly TcpListener silent = new(IPAddress.Loopback, 0);
+    [Fact]
+    [CiTier]
+    public async Task Program_WhoseFirstServerIsPausedBeforeItStarts_GetsRepliesOnlyFromASecond()
+    {
+        using RedisServer first = new(), second = new();
+        first.Freeze();
 
-    public TakeawayProgramTests() => silent.Start();
+        var alone = await program.RunAsync([AddressOf(first)]);
+        var both = await program.RunAsync([AddressOf(first), AddressOf(second)]);
 
-    private static CancellationToken Ct => TestContext.Current.CancellationToken;
+        Assert.Equal((1, "0 of 10 requests got a reply."), (alone.ExitCode, alone.Lines[^1]));
+        Assert.Equal([AddressOf(second)], ListServers(both.Lines));
+    }
 
     [Fact]
     [CiTier]
-    public async Task Program_GetsReplies_UnlessEveryEndpointIsSilent()
+    public async Task Program_WhoseServerIsPausedInMidRun_MovesToTheOther()
     {
-        using var redis = new RedisServer();
-        using var service = new SpreadingService(((IPEndPoint)silent.LocalEndpoint).Port, redis.Port);
-        await File.WriteAllTextAsync(Path.Combine(folder.FullName, "takeaway.cs"), FindCode("#:package"), Ct);
-        var build = await RunAsync("dotnet", "build", "takeaway.cs", "--output", "out", "--disable-build-servers");
-        Assert.True(build.ExitStatus.ExitCode == 0, build.StandardOutput);
-        Assert.DoesNotContain(": warning ", build.StandardOutput, StringComparison.Ordinal);
+        var (lines, paused) = await PauseInMidRunAsync();
 
-        var results = await Task.WhenAll(
-            RunAsync("dotnet", "out/takeaway.dll", $"127.0.0.1:{service.Port}"),
-            RunAsync("dotnet", "out/takeaway.dll", $"{silent.LocalEndpoint}", $"127.0.0.1:{redis.Port}"),
-            RunAsync("dotnet", "out/takeaway.dll", $"{silent.LocalEndpoint}"),
-            RunAsync("dotnet", "out/takeaway.dll"));
+        var servers = ListServers(lines);
+        Assert.Equal(2, servers.Length);
+        Assert.Equal(paused, servers[0]);
+    }
 
-        // A busy machine may let some requests time out, so the full tier counts the replies.
-        Assert.All(results[..2], result => Assert.Contains("Reply in", result.StandardOutput, StringComparison.Ordinal));
-        Assert.EndsWith("\n0 of 10 requests got a reply.\n", results[2].StandardOutput, StringComparison.Ordinal);
-        Assert.Equal([1, 2], results[2..].Select(result => result.ExitStatus.ExitCode));
+    [Fact]
+    [FullTier("Every request must be faster than its timeout.")]
+    public async Task Program_WhoseServerIsPausedInMidRun_RepeatsTheReadThatWaited()
+    {
+        var (lines, _) = await PauseInMidRunAsync();
+
+        Assert.Equal("10 of 10 requests got a reply.", lines[^1]);
+    }
+
+    [Fact]
+    [CiTier]
+    public async Task Program_BehindAServiceWhoseFirstEndpointIsSilent_ReconnectsUntilItGetsReplies()
+    {
+        using RedisServer silent = new(), serving = new();
+        silent.Freeze();
+        using var service = new SpreadingService(silent.Port, serving.Port);
+
+        var (_, lines) = await program.RunAsync([$"127.0.0.1:{service.Port}"]);
+
+        Assert.Equal([$"127.0.0.1:{service.Port}"], ListServers(lines));
+    }
+
+    [Fact]
+    [CiTier]
+    public async Task Program_WithoutAnAddress_SaysWhatToGive()
+    {
+        var (exitCode, lines) = await program.RunAsync([]);
+
+        Assert.Equal(2, exitCode);
+        Assert.Contains("HOST:PORT", Assert.Single(lines), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -48,9 +74,8 @@ public sealed class TakeawayProgramTests : IDisposable
     public async Task Commands_MakeTheProgramFail_AndThenSurvive()
     {
         PathTools.Require("bash", "redis-server");
-        await File.WriteAllTextAsync(Path.Combine(folder.FullName, "takeaway.cs"), FindCode("#:package"), Ct);
 
-        var result = await RunAsync("bash", "-c", FindCode("redis-server"));
+        var result = await program.RunCommandsAsync();
 
         Assert.Equal(
             ["0 of 10 requests got a reply.", "10 of 10 requests got a reply."],
@@ -61,7 +86,9 @@ public sealed class TakeawayProgramTests : IDisposable
     [CiTier]
     public async Task Options_LetAServiceStart_AndEndACall_WhileRedisIsSilent()
     {
-        var db = await ClientOptions.ConnectAsync(ClientOptions.Parse($"{silent.LocalEndpoint}"));
+        using var server = new RedisServer();
+        server.Freeze();
+        var db = await ClientOptions.ConnectAsync(ClientOptions.Parse(AddressOf(server)));
         await using var redis = db.Multiplexer;
 
         var error = await Assert.ThrowsAsync<RedisConnectionException>(() => db.StringGetAsync("key"));
@@ -69,35 +96,27 @@ public sealed class TakeawayProgramTests : IDisposable
         Assert.Contains("400ms", error.Message, StringComparison.Ordinal);
     }
 
-    [Fact]
-    [CiTier]
-    public async Task Ping_OfAPausedRedis_EndsBeforeTheClientsOwnTimeout()
+    private static string AddressOf(RedisServer server) => $"127.0.0.1:{server.Port}";
+
+    /// <summary>Returns the servers that have replied, in the order of their first replies.</summary>
+    private static string[] ListServers(string[] lines) => [.. lines.Where(IsReply).Select(line => line.Split(' ')[^1]).Distinct()];
+
+    private static bool IsReply(string line) => line.StartsWith("Reply in ", StringComparison.Ordinal);
+
+    /// <summary>Pauses the server that replies first. On a busy machine, that may be the second of the two.</summary>
+    private async Task<(string[] Lines, string? Paused)> PauseInMidRunAsync()
     {
-        using var server = new RedisServer();
-        await using var redis = await ConnectionMultiplexer.ConnectAsync($"127.0.0.1:{server.Port},allowAdmin=true,asyncTimeout=100000");
-        await redis.GetDatabase().ExecuteAsync("CLIENT", "PAUSE", 100_000);
-
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => OneRedis.PingAsync(redis.GetDatabase()));
-
-        server.Stop();
-    }
-
-    public void Dispose()
-    {
-        silent.Dispose();
-        folder.Delete(recursive: true);
-    }
-
-    private static string FindCode(string start) => TakeawaysDocument.Create(null, [], OwnResults.None, link: null).OfType<Block.Code>()
-        .Select(code => string.Join('\n', code.Lines.Select(line => line.Text)))
-        .Single(text => text.StartsWith(start, StringComparison.Ordinal));
-
-    private Task<ProcessTextOutput> RunAsync(string program, params string[] arguments) => Process.RunAndCaptureTextAsync(
-        new ProcessStartInfo(program, arguments)
+        using RedisServer first = new(), second = new();
+        string? paused = null;
+        var (_, lines) = await program.RunAsync([AddressOf(first), AddressOf(second)], line =>
         {
-            WorkingDirectory = folder.FullName,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        },
-        Ct);
+            if (paused is null && IsReply(line))
+            {
+                paused = ListServers([line])[0];
+                var server = paused == AddressOf(first) ? first : second;
+                server.Freeze();
+            }
+        });
+        return (lines, paused);
+    }
 }

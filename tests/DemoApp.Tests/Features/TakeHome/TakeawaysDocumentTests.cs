@@ -1,13 +1,12 @@
 using System.Net;
 using System.Text.RegularExpressions;
+using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Room;
 using DemoApp.Features.Room.Experiments;
-using DemoApp.Features.Room.Questions;
 using DemoApp.Features.TakeHome;
 using DemoApp.Platform.Files;
+using DemoApp.Tester.Clients;
 using DemoApp.Tests.Platform.Html;
 using Xunit;
 
@@ -15,68 +14,105 @@ namespace DemoApp.Tests.Features.TakeHome;
 
 public sealed partial class TakeawaysDocumentTests
 {
-    private static readonly Prediction Pods = new(Question.Pods.Id, PredictionState.Decided, default) { Result = "The shop timed out." };
+    private static readonly ReaderResults NoResults = new([], [], []);
+    private static readonly ReaderResults Results = new(["Of pods."], ["A wait.", "Another."], ["Of <b>connections</b>."]);
 
     [Fact]
-    public void Attendee_WhoTookPart_GetsTheQuestions_TheirAnswersAndTheirWaits()
+    public async Task Page_BeginsWithEachTakeawayAndItsResults_AndThenHasFiveThingsToDo()
     {
-        var results = OwnResults.None
-            .With(ExperimentSlide.Defaults, new(ExperimentOutcome.Failed, 5500))
-            .With(ExperimentSlide.Timeout, new(ExperimentOutcome.Failed, 1100))
-            .With(ExperimentSlide.Hedging, new(ExperimentOutcome.Replied, 210));
-        var connections = Pods with { Id = Question.Connections.Id, Result = "Some got a reply." };
-
-        var blocks = TakeawaysDocument.Create(null, [new(Pods, Question.Pods.Answers[1]), new(connections, Own: null)], results, null);
+        var page = await RenderAsync(Results);
 
         Assert.Equal(
         [
-            $"The question was “{Question.Pods.Text}” You predicted “is refused”. The shop timed out.",
-            "With the library's defaults, you waited 5.5 s for an error.",
-            "With a timeout, you waited 1.1 s for an error.",
-            $"The question was “{Question.Connections.Text}” Some got a reply.",
-            "With hedging, you got a reply after 210 ms.",
-        ], blocks.OfType<Block.Observation>().Select(observation => observation.Text));
+            "1. Ready pods are not a working database.", "Of pods.",
+            "2. Every call needs a short timeout.", "A wait. Another.",
+            "3. A failover needs a second copy, and a client that reconnects.", "Of <b>connections</b>.",
+            "On Monday", "Pause your Redis, and time one request", "Give your client short timeouts", "Handle the error",
+            "With a second copy, let the client leave the dead one", "Rehearse it",
+        ], page.QuerySelectorAll("h2, h3, .observed").Select(part => part.TextContent));
     }
 
-    [Fact]
-    public void Visitor_AfterAnOutageWithoutQuestions_GetsItsTakeaways_AndNoObservations()
+    [Theory]
+    [InlineData("No pod, no quorum, no database.", "Every call needs error handling.", "Another.")]
+    [InlineData("Ready pods are not a working database.", "Every call needs a timeout.", "The replica has to exist before the outage.")]
+    public void Ending_KeepsItsOwnTakeaways_AlsoThoseOfAnEarlierRelease(params string[] takeaways)
     {
-        var ending = new Ending("a", default, default, Downtime: true, Recovery: true) { Takeaways = Takeaways.Of(incident: null) };
+        var ending = new Ending("a", default, default, Downtime: true, Recovery: true) { Takeaways = [.. takeaways] };
 
-        var blocks = TakeawaysDocument.Create(ending, [], OwnResults.None, link: null);
+        var blocks = TakeawaysDocument.Create(ending, NoResults, link: null, isSecureContext: true);
 
-        Assert.Equal(
-        [
-            "With one Redis, set the client's timeouts", "1. No pod, no quorum, no database.", "2. Every call needs error handling.",
-            "3. The replica has to exist before the outage.", "A complete program",
-        ], blocks.OfType<Block.Heading>().Select(heading => heading.Text));
+        Assert.Equal(takeaways, blocks.OfType<Block.Takeaway>().Select(takeaway => takeaway.Text));
         Assert.Empty(blocks.OfType<Block.Observation>());
-        Assert.DoesNotMatch("(?i)demoapp|manual|materials|docs/", TakeawaysText.Render(blocks));
+    }
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("https://example.com/")]
+    public void Page_SaysWhereToGetDemoApp_AndNamesNothingThatItsReaderMayNotHaveSeen(string? link)
+    {
+        var text = TakeawaysText.Render(TakeawaysDocument.Create(null, NoResults, link, isSecureContext: true));
+
+        Assert.Equal(link is null, text.Contains("ask the presenter", StringComparison.Ordinal));
+        Assert.DoesNotMatch("(?i)talk|slide|polly|manual|docs/", text);
+    }
+
+    [Theory]
+    [InlineData("ioredis", "ioredis")]
+    [InlineData("node-redis", "node-redis")]
+    [InlineData("redis-py", "redis-py")]
+    [InlineData("any other", null)]
+    public async Task Fold_OfAClient_HasTheSettingsThatTheTestAdvises(string title, string? reported)
+    {
+        var library = ClientLibrary.Find(reported);
+
+        var page = await RenderAsync(NoResults);
+
+        var fold = page.QuerySelectorAll("details:not([open])").Single(details => details.FirstElementChild!.TextContent == title);
+        // One setting may hold another's options among its own.
+        var options = $"{library.Timeout},{library.Reconnect},{library.DeadConnections}"
+            .Split([',', '{', '}'], StringSplitOptions.TrimEntries);
+        Assert.All(options, option => Assert.Contains(option, fold.TextContent, StringComparison.Ordinal));
     }
 
     [Fact]
-    public async Task SavedFile_HasWhatThePageShows()
+    public async Task SavedFile_HasWhatThePageShows_AndWhatItFolds()
     {
         const string link = "https://example.com/talk?a=1&b=<2>";
-        var blocks = TakeawaysDocument.Create(null, [new(Pods, Question.Pods.Answers[0])], OwnResults.None, link);
 
-        var html = await Templates.RenderAsync(TakeawaysPage.Create(new() { Blocks = blocks }));
+        var page = await RenderAsync(Results, link);
 
-        var page = new HtmlParser().ParseDocument(html);
-        var saved = WebUtility.UrlDecode(page.QuerySelector("a[download$='.txt']")!.GetAttribute("href")!.Split(',', 2)[1]);
-        var shown = page.QuerySelectorAll("main > :is(h1, h2, pre, p):not(.actions, .actions + p)").Select(part => part.TextContent);
+        var saved = ReadDownload(page, TakeawaysText.FileName);
+        var shown = page.QuerySelectorAll("h1, h2, h3, summary, pre, p:not(.actions, .actions + p)").Select(part => part.TextContent);
         Assert.Equal(SplitWords(string.Join('\n', shown)), SplitWords(TextMarkup().Replace(saved, "")));
         Assert.Contains(Read("examples/takeaway/takeaway.cs"), saved, StringComparison.Ordinal);
-        Assert.Contains(Read("examples/takeaway/takeaway.cs"), shown);
+        Assert.Contains(Read("examples/takeaway/takeaway.cs"), page.QuerySelectorAll("details pre").Select(code => code.TextContent));
         Assert.EndsWith($"{link}\n", saved, StringComparison.Ordinal);
         Assert.NotNull(page.QuerySelector(".qr-code svg"));
     }
 
     [Theory]
-    [InlineData("docs/aspnet-core.md")]
-    [InlineData("docs/speaker-notes.md")]
-    public void Page_SaysWhenToUsePolly_InTheSameWords(string page) =>
-        Assert.Contains(TakeawaysDocument.WhenToUsePolly, string.Join(' ', SplitWords(Read(page))), StringComparison.Ordinal);
+    [InlineData(true, "takeaway.cs")]
+    [InlineData(false, "takeaway.cs.txt")]
+    public async Task Link_SavesTheProgramByItself_AsTextWhereABrowserWouldBlockIt(bool isSecureContext, string fileName)
+    {
+        var page = await RenderAsync(NoResults, link: null, isSecureContext);
+
+        Assert.Equal(Read("examples/takeaway/takeaway.cs"), ReadDownload(page, fileName));
+        Assert.Equal(!isSecureContext, page.Body!.TextContent.Contains("rename it to takeaway.cs", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void Program_SetsThePagesOptions_WithTheSameReasons()
+    {
+        // The program connects through its group, and not as the page's last lines do.
+        var options = ShownCode.ReadRegion("options").Select(line => line.Text).ToArray();
+        var last = Array.FindLastIndex(options, line => line.StartsWith("options.", StringComparison.Ordinal));
+
+        var expected = string.Concat(options[..(last + 1)].Select(line => $"    {line}\n"));
+
+        Assert.Contains("ConnectTimeout", expected, StringComparison.Ordinal);
+        Assert.Contains(expected, Read("examples/takeaway/takeaway.cs"), StringComparison.Ordinal);
+    }
 
     [Fact]
     public void Options_AreThoseOfTheManual()
@@ -95,12 +131,21 @@ public sealed partial class TakeawaysDocumentTests
             $"| {package.Groups["name"]} | {package.Groups["version"]} |", Read("supply/licences.md"), StringComparison.Ordinal),
         throwIfEmpty: true);
 
+    private static async Task<IDocument> RenderAsync(ReaderResults results, string? link = null, bool isSecureContext = true)
+    {
+        var blocks = TakeawaysDocument.Create(null, results, link, isSecureContext);
+        return new HtmlParser().ParseDocument(await Templates.RenderAsync(TakeawaysPage.Create(new() { Blocks = blocks })));
+    }
+
+    private static string ReadDownload(IDocument page, string fileName) =>
+        WebUtility.UrlDecode(page.QuerySelector($"a[download='{fileName}']")!.GetAttribute("href")!.Split(',', 2)[1]);
+
     private static string[] SplitWords(string text) => text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
 
     private static string Read(string path) =>
         File.ReadAllText(Path.Combine(ContentRoot.Find(AppContext.BaseDirectory), path)).ReplaceLineEndings("\n");
 
-    [GeneratedRegex("^(\uFEFF|> |```$|=+$|-+$)", RegexOptions.Multiline)]
+    [GeneratedRegex("^(\uFEFF|> |### |\\[ ] |```$|=+$|-+$)", RegexOptions.Multiline)]
     private static partial Regex TextMarkup();
 
     [GeneratedRegex("#:package (?<name>[^@]+)@(?<version>.+)")]
