@@ -21,6 +21,8 @@ public sealed class TalkTests
         await Expect(console.Locator(".start-hint")).ToContainTextAsync("For phones to join, restart with --room");
         await using var cordon = await Cordon.CreateAsync(program);
 
+        await console.GetByRole(AriaRole.Button, new() { Name = "Present it" }).ClickAsync();
+        await console.GetByRole(AriaRole.Combobox, new() { Name = "Running order" }).SelectOptionAsync("20");
         await Browsers.PressAsync(console, "Start the talk");
         await ShowsAsync("Healthy", "This is a real shop", "to show the first question");
         await console.GetByText("The same with kubectl").ClickAsync();
@@ -28,7 +30,7 @@ public sealed class TalkTests
         await Expect(breakCommand).ToBeVisibleAsync();
         await console.GetByText("The same with kubectl").ClickAsync();
         await Expect(console.GetByRole(AriaRole.Timer)).Not.ToHaveTextAsync("0:00");
-        await Expect(console.Locator(".talk-plan")).ToHaveTextAsync("until 1:00");
+        await Expect(console.Locator(".talk-plan")).ToHaveTextAsync("until 1:30");
 
         // A stage that is not signed in says so. On the console, a list that has the focus does not take the clicker's keys.
         // The press is repeated, because the stage may learn later than the console that Healthy is over.
@@ -64,13 +66,13 @@ public sealed class TalkTests
         await ShowsAsync("Watch", "Every pod is green", "to show the first result");
         await TurnAsync("PageDown", "result-pods", "The shop timed out", "to show the library's defaults");
         await TurnAsync("PageDown", "defaults", "Test clients are sending", "to show the timeout");
-        await TurnAsync("PageDown", "timeout", "one line: a timeout", "to show the second question");
+        await TurnAsync("PageDown", "timeout", "two options", "to show the second question");
         await Expect(stage.Locator("#slide mark")).ToContainTextAsync("AddTimeout");
         await Expect(stage.Locator("#slide [data-current]")).ToBeVisibleAsync();
         await axe.CheckAsync(stage, "slide");
         await axe.CheckAsync(console, "slide");
         await TurnAsync("PageUp", "defaults", "Test clients are sending", "to show the timeout");
-        await TurnAsync("PageDown", "timeout", "one line: a timeout", "to show the second question");
+        await TurnAsync("PageDown", "timeout", "two options", "to show the second question");
 
         // The cards' buttons are one click away, and the next slide takes their place again.
         await console.GetByRole(AriaRole.Tab, new() { Name = "Overview" }).ClickAsync();

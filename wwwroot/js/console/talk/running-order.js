@@ -6,7 +6,7 @@ import { clockOf } from "../../shared/format.js";
 
 /**
  * @param {RunningOrder} order A part without a start is left out of it.
- * @param {string} name The slide's id, the act's title, "Takeaways" or "Lessons".
+ * @param {string} name The slide's id, the act's title, the lesson's id, "Takeaways" or "Takeaways again".
  */
 export function planOf({ minutes, parts }, name) {
   const index = parts.findIndex(({ names }) => names.includes(name));

@@ -28,7 +28,7 @@ export function scriptOf(feed, { story, ending, lesson, waits }, { notes, slideT
   if (ending !== null && isFinale(feed)) {
     // After a reload, the feed may no longer list the story.
     const talk = story?.id === ending.story ? story : null, startedAt = talk?.startedAt ?? ending.beganAt;
-    const part = partOf(talk, lesson === null ? "Takeaways" : "Lessons");
+    const part = partOf(talk, lesson?.id ?? nameTakeaways(feed));
     const { title, lines } = finaleOf(notes, { takeaways: ending.takeaways, waits, lesson, hasPhones });
     return { title, position: "", lines, all: [], upcoming: "", startedAt, part };
   }
@@ -53,6 +53,11 @@ export function scriptOf(feed, { story, ending, lesson, waits }, { notes, slideT
   const slide = slideOf(slideTable, name, audience, hasPhones);
   const lines = slideLinesOf(notes.slides, slideTable, story, audience?.experiment, setup);
   return { ...script, position: `, ${slidePosition(story.story)}`, lines, upcoming: slide?.kind === "question" ? slide.foot : "" };
+}
+
+/** A running order returns to the takeaways after its lessons. @param {Feed} feed */
+function nameTakeaways({ outage }) {
+  return outage.lessons?.offers.some(({ played }) => played) ? "Takeaways again" : "Takeaways";
 }
 
 /** @param {Story | null} story @param {string} name */

@@ -9,6 +9,7 @@ import { nameManualPage } from "../common/manual-page.js";
 import { createPlanner } from "../operations/planner.js";
 import { createResultLine } from "../operations/result-line.js";
 import { latestOf } from "../operations/results.js";
+import { createOrderField } from "./order-field.js";
 import { createVerdict } from "./story-verdict.js";
 
 /** @import { Feed, OperationRequest, Plan } from "../../../../tests/checks/types/api.js" */
@@ -32,13 +33,13 @@ export function createStartPanel() {
   // The question would push the guide's own button out of view, so it waits until somebody wants to start a story.
   const question = el("div.start-question", { hidden: true }, planner.guard);
   const real = el("p.plan-warning.small"), warnings = el("ul.plan-warning.small");
-  const result = createResultLine(), verdict = createVerdict();
+  const result = createResultLine(), verdict = createVerdict(), order = createOrderField();
 
   const stage = el("a", { target: "_blank" }, "Open the stage"), phones = el("span");
   const panel = el("div.guide-panel", {}, el("h2", {}, "Before the talk"), result.element, verdict.element,
     el("p.start-hint", {}, "The talk takes 5 to 20 minutes, and tells you what to say. ", stage, " on the projector. ", phones),
     controls("div.button-row", rehearse, el("p.small.soft", {}, "checks your setup in about a minute")),
-    cluster.element, el("details.fold", {}, el("summary", {}, "What will happen in the talk"), planner.effects),
+    order.element, cluster.element, el("details.fold", {}, el("summary", {}, "What will happen in the talk"), planner.effects),
     el("h3", {}, "Without a presenter"), mode.element, pause.element, controls("div.button-row", play),
     nameManualPage("speaker-notes.md"));
   const notes = el("div.start", {}, real, warnings, planner.reasons, planner.error, question);
@@ -94,6 +95,7 @@ export function createStartPanel() {
       // Without phones, the room sees the shop only if the stage shows it.
       stage.href = rooted(invitation?.startWith.length ? "/stage?shop" : "/stage");
       cluster.show(feed.clusters.map(({ name }) => name), cluster.value());
+      order.show();
       planner.observe(feed);
     },
   };

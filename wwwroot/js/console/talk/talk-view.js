@@ -8,12 +8,12 @@ import { createTalkClock } from "./talk-clock.js";
 /** @param {{ notes: import("./cues.js").Notes, onCommand: (command: "pause" | "resume" | "stop") => void }} options */
 export function createTalkView({ notes, onCommand }) {
   const act = el("span", { "aria-current": "step" }), position = el("span.soft"), say = el("div.talk-say");
-  const clock = createTalkClock(notes.orders);
+  const clock = createTalkClock();
   const pause = el("button.button-quiet", { type: "button", onclick: () => onCommand(isPaused ? "resume" : "pause") });
   const stop = el("button.button-quiet", { type: "button", "aria-label": "Stop the talk", onclick: () => onCommand("stop") }, "Stop");
   const replay = el("a", { href: rooted("/replay"), target: "_blank" }, "the replay"), preview = el("div.talk-preview");
   const more = el("details.fold.talk-more", {}, el("summary", {}, "Pause, stop, clock and notes"),
-    controls("div.button-row", pause, stop, clock.button), clock.lengthField,
+    controls("div.button-row", pause, stop, clock.button), clock.orderField,
     el("p.small.soft", {}, "Keep ", replay, " open as a fallback."),
     el("details.fold", {}, el("summary", {}, "The lines of all acts"), preview));
   let isPaused = false;
