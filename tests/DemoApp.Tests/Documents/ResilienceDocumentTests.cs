@@ -3,17 +3,21 @@ using Xunit;
 
 namespace DemoApp.Tests.Documents;
 
-/// <summary>Readers copy the first lines of docs/resilience.md, so those must come from code that compiles.</summary>
+/// <summary>Readers copy the code of docs/resilience.md, so it must come from code that compiles.</summary>
 public sealed class ResilienceDocumentTests
 {
-    [Fact]
-    public void FirstBlock_IsTenLinesOfTheExample()
+    [Theory]
+    [InlineData("options.SyncTimeout", "examples/takeaway/takeaway.cs")]
+    [InlineData("WithRetry", "examples/takeaway/takeaway.cs")]
+    [InlineData("ConnectGroupAsync", "examples/takeaway/takeaway.cs")]
+    [InlineData("AddHedging", "examples/csharp/Resilient.cs")]
+    public void Block_IsAPartOfItsExample(string word, string example)
     {
-        var block = WithoutComments(Read("docs/resilience.md").Split("```")[1]["csharp".Length..]);
-        var example = WithoutComments(Read("examples/csharp/Resilient.cs"));
+        var blocks = Read("docs/resilience.md").Split("```csharp").Skip(1).Select(rest => rest.Split("```")[0]);
 
-        Assert.Equal(10, block.Length);
-        Assert.Equal(example.SkipWhile(line => line != block[0]).Take(10), block);
+        var block = WithoutComments(blocks.Single(code => code.Contains(word, StringComparison.Ordinal)));
+
+        Assert.Equal(WithoutComments(Read(example)).SkipWhile(line => line != block[0]).Take(block.Length), block);
     }
 
     private static string[] WithoutComments(string code) =>
