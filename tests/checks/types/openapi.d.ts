@@ -967,6 +967,11 @@ export interface components {
             kind: string;
             title: string;
         };
+        CheckLine: {
+            name: string;
+            status: components["schemas"]["TestdbStatus"];
+            text: string;
+        };
         CheckStatus: "Pass" | "Warn" | "Fail";
         ClusterDiagnosis: {
             endpoints?: number | null;
@@ -1065,7 +1070,6 @@ export interface components {
             text: string;
         };
         ConnectionsView: {
-            hedging?: string | null;
             served?: (components["schemas"]["PhoneGroup"] | (never | null)) | null;
             service: string;
             serving?: (components["schemas"]["DatabaseEnd"] | (never | null)) | null;
@@ -1078,6 +1082,11 @@ export interface components {
             visits: {
                 [key: string]: number;
             };
+        };
+        DatabaseChecks: {
+            connect?: (string & (components["schemas"]["TestdbStatus"] | (null))) | null;
+            ping?: (string & (components["schemas"]["TestdbStatus"] | (null))) | null;
+            readyPods: number;
         };
         DatabaseEnd: {
             cluster: string;
@@ -1619,6 +1628,7 @@ export interface components {
             status: string;
         };
         Prediction: {
+            checks?: (components["schemas"]["DatabaseChecks"] | (never | null)) | null;
             closedAt?: string | null;
             counts?: {
                 [key: string]: number;
@@ -1639,6 +1649,7 @@ export interface components {
             counts?: {
                 [key: string]: number;
             } | null;
+            explanation?: (components["schemas"]["ResultExplanation"] | (never | null)) | null;
             id: string;
             isShown: boolean;
             observed?: string | null;
@@ -1800,6 +1811,10 @@ export interface components {
             refused500: number;
             silent504: number;
             total: number;
+        };
+        ResultExplanation: {
+            checks: components["schemas"]["CheckLine"][];
+            headline: string;
         };
         RouteView: {
             detail?: string | null;
