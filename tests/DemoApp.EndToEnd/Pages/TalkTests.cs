@@ -67,7 +67,7 @@ public sealed class TalkTests
         await TurnAsync("PageDown", "result-pods", "The shop timed out", "to show the library's defaults");
         await TurnAsync("PageDown", "defaults", "Test clients are sending", "to show the timeout");
         await TurnAsync("PageDown", "timeout", "two options", "to show the second question");
-        await Expect(stage.Locator("#slide mark")).ToContainTextAsync("AddTimeout");
+        await Expect(stage.Locator("#slide mark")).ToContainTextAsync("AsyncTimeout");
         await Expect(stage.Locator("#slide [data-current]")).ToBeVisibleAsync();
         await axe.CheckAsync(stage, "slide");
         await axe.CheckAsync(console, "slide");

@@ -126,7 +126,8 @@ public sealed class DeskTests
         await StopsAtAsync(program, "defaults");
         var request = CallAsync(program, "/slides/defaults");
         await Until.SeenAsync(
-            "the request", async () => (await ReadAsync(program))["slides"]![0]!, slide => (bool)slide["isWaiting"]! || request.IsCompleted);
+            "the request", async () => (await ReadAsync(program))["slides"]![0]!,
+            slide => (bool)slide["isWaiting"]! || request.IsCompleted);
         redis.Signal(Signals.Continue);
         await request;
         await program.StatusBecomesAsync("/", 200);

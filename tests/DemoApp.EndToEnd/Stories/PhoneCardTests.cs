@@ -44,12 +44,12 @@ public sealed class PhoneCardTests
             (await program.Http.SendAsync(request)).Dispose();
             await route.AbortAsync();
         });
-        await Button(phone, "is refused").ClickAsync();
+        await Button(phone, "gets connection refused").ClickAsync();
 
-        await Expect(phone.Locator(Pressed)).ToHaveTextAsync("is refused");
+        await Expect(phone.Locator(Pressed)).ToHaveTextAsync("gets connection refused");
         await Expect(phone.Locator(".refusal")).ToBeEmptyAsync();
         await secondTab.EvaluateAsync("document.dispatchEvent(new Event('visibilitychange'))");
-        await Expect(secondTab.Locator(Pressed)).ToHaveTextAsync("is refused");
+        await Expect(secondTab.Locator(Pressed)).ToHaveTextAsync("gets connection refused");
     }
 
     [Fact]

@@ -29,7 +29,7 @@ public sealed class PredictionTests
 
         var talk = await program.BeginAsync(Talk);
         await ShowAsync("ask-pods");
-        await PressAsync(phone, "is refused");
+        await PressAsync(phone, "gets connection refused");
         await PressAsync(phone, "works");
         await Expect(phone.Locator("[aria-pressed=true]")).ToHaveTextAsync("works");
         var plain = await browsers.OpenAsync($"{program.Address}", new BrowserNewContextOptions { JavaScriptEnabled = false });
@@ -55,6 +55,7 @@ public sealed class PredictionTests
         await ShowAsync("result-pods");
         await Expect(phone.Locator("#room-card")).ToContainTextAsync("You predicted: works, like one other. The shop timed out");
         await Expect(stage.Locator("#slide [data-current]")).ToContainTextAsync("times out");
+        await Expect(stage.Locator(".slide-checks li")).ToContainTextAsync(["passes on 3 of 3 pods", "is accepted", "gets no reply"]);
         await Expect(console.Locator(".talk-say")).ToContainTextAsync("1 of 3 predicted that.");
         Assert.Equal(409, await AnswerAsync(program, 1, "pods", "timesOut"));
 
@@ -73,6 +74,7 @@ public sealed class PredictionTests
         await program.InterruptAsync();
         await using var restarted = await DemoProgram.RestartAsync(program);
         await BecomesAsync(restarted, Both);
+        Assert.Contains("TCP connect\",", (await restarted.PageAsync("/api/v1/audience")).Body, StringComparison.Ordinal);
         await restarted.DoAsync(Requests.Reset);
         using var reader = new HttpClient(new SocketsHttpHandler { UseCookies = false });
         reader.DefaultRequestHeaders.Add("Cookie", cookies);

@@ -79,7 +79,7 @@ internal closed record Slide(string Id, string Name, Act Before)
     /// <param name="seen">The ids of the slides that were shown in this outage.</param>
     public abstract bool Fits(PredictionFacts facts, ImmutableArray<Prediction> asked, ImmutableArray<string> seen);
 
-    /// <summary>The library replaces a refused connection at once, so the slides about connections need a database that accepts them.</summary>
+    /// <summary>The library replaces a refused connection at once, so the slides about connections need a database that accepts.</summary>
     public static bool AcceptsConnections(TestdbStatus database) => database is TestdbStatus.Silent or TestdbStatus.Serving;
 
     private static bool IsDatabaseDown(PredictionFacts facts) => !facts.Cluster.Facts.IsDatabaseServing;
@@ -141,7 +141,8 @@ internal sealed record ExperimentSlide(string Id, string Name, Act Before, strin
     public DeskStep? Desk { get; init; }
 
     /// <summary>The C# of this slide's client. The comments are for the page to take home.</summary>
-    public ImmutableArray<CodeLine> Code => ShownCode.ReadRegion(Id).RemoveAll(line => line.Text.StartsWith("//", StringComparison.Ordinal));
+    public ImmutableArray<CodeLine> Code =>
+        ShownCode.ReadRegion(Id).RemoveAll(line => line.Text.StartsWith("//", StringComparison.Ordinal));
 
     public static new ExperimentSlide? Find(string? id) => Slide.Find(id) as ExperimentSlide;
 

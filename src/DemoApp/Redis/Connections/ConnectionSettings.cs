@@ -38,7 +38,7 @@ internal static class ConnectionSettings
         return configuration;
     }
 
-    /// <summary>Turns off what the library sends for itself, and the shop's ACL refuses. None of it changes how long a call waits.</summary>
+    /// <summary>Turns off what the library sends for itself, and the shop's ACL refuses. No call's wait depends on it.</summary>
     public static void LeaveOutHousekeeping(ConfigurationOptions configuration)
     {
         // The periodic check sends ROLE, which Redis Enterprise lacks too. The probers notice a replica.

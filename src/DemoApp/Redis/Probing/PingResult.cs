@@ -6,7 +6,7 @@ internal readonly record struct PingResult(TestdbStatus Status, TimeSpan? Latenc
     /// <summary>Made and then cut: what cut the connection may have been the database's way back, so only a fresh PING decides.</summary>
     public bool Cut { get; init; }
 
-    /// <summary>What the TCP connect of a probe without a reply got, which is Serving if it was accepted. Null if that is not known.</summary>
+    /// <summary>What the TCP connect of a probe without a reply got, which is Serving if it was accepted. Null if unknown.</summary>
     public TestdbStatus? Connect { get; init; }
 
     /// <inheritdoc cref="TestdbHealth.Talks"/>

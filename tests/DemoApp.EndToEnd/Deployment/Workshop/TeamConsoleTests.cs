@@ -116,7 +116,8 @@ public sealed class TeamConsoleTests
         await console.ReloadAsync();
         (await program.BreakByKubectlAsync()).Succeeded();
 
-        await Expect(guide.Locator(".team-recap")).ToContainTextAsync("You predicted: works. The shop timed out, although all 3 pods were ready");
+        await Expect(guide.Locator(".team-recap"))
+            .ToContainTextAsync("You predicted: works. The shop timed out, although all 3 pods were ready");
         var pods = JsonNode.Parse(await program.Http.GetStringAsync("/api/v1/progress", TestContext.Current.CancellationToken))!;
         Assert.Equal("""{"works":1,"refused":0,"timesOut":0}""", pods["predictions"]![0]!["counts"]!.ToJsonString());
         await Expect(commands).ToBeHiddenAsync();

@@ -21,6 +21,6 @@ internal sealed class DeskObserver(DeskService desk, ExperimentFollower follower
         return view with { HasWaits = desk.Kept is { Sent.IsEmpty: false } kept && !IsBeforeTheEnding(kept) };
     }
 
-    /// <summary>A failure without experiments leaves the earlier round in place, and its ending must not offer that round's waits.</summary>
+    /// <summary>A failure without experiments leaves the earlier round in place, and its ending must not offer those waits.</summary>
     private bool IsBeforeTheEnding(DeskRound round) => states.Current.FindOutage().Ending?.BeganAt > round.BeganAt;
 }

@@ -62,7 +62,8 @@ internal sealed class AssignedConnections : IAsyncDisposable
         }
         return databases.ToImmutable();
 
-        static bool IsConnected(Task<IDatabase> database) => database is { IsCompletedSuccessfully: true, Result.Multiplexer.IsConnected: true };
+        static bool IsConnected(Task<IDatabase> database) =>
+            database is { IsCompletedSuccessfully: true, Result.Multiplexer.IsConnected: true };
     }
 
     private int FindPlace(Attendee sender) =>

@@ -47,7 +47,7 @@ public sealed class ExperimentRunnerTests
     public async Task Request_WhoseClientIsStillStarting_WaitsOnlyFromItsCall()
     {
         var time = new TestClock();
-        var trial = CreateTrial(ExperimentSlide.Defaults) with { Connect = _ => PassAsync(seconds: 5), Client = _ => PassAsync(seconds: 2) };
+        var trial = CreateTrial(ExperimentSlide.Defaults) with { Connect = _ => PassAsync(5), Client = _ => PassAsync(2) };
 
         var ended = await new ExperimentRunner(time).Send(trial, Party.Phones, anna).Ended;
 

@@ -1,6 +1,7 @@
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Room.Questions;
 using DemoApp.Redis;
+using Microsoft.Extensions.Logging.Abstractions;
 using Xunit;
 
 namespace DemoApp.Tests.Features.Room.Questions;
@@ -8,6 +9,8 @@ namespace DemoApp.Tests.Features.Room.Questions;
 public sealed class PodResultTests
 {
     private const string Misses = ", which the probe misses";
+
+    private static readonly Prediction Decided = new("pods", PredictionState.Decided, default) { Observed = Question.TimesOut };
 
     [Theory]
     [InlineData("Silent", "Serving", false, $"TCP connect is accepted; PING gets no reply{Misses}", "connect worked, but a PING got no")]
@@ -26,14 +29,27 @@ public sealed class PodResultTests
         };
         var checks = DatabaseChecks.From(readyPods: 3, health);
 
-        var explanation = PodResult.Explain(new("pods", PredictionState.Decided, default) { Observed = Question.TimesOut, Checks = checks })!;
+        var explanation = PodResult.Explain(Decided with { Checks = checks })!;
 
         Assert.Equal(new("Readiness probe", TestdbStatus.Serving, "passes on 3 of 3 pods"), explanation.Checks[0]);
         Assert.Equal(lines, string.Join("; ", explanation.Checks.Skip(1).Select(check => $"{check.Name} {check.Text}")));
         Assert.Contains(reason, PodResult.Describe(Question.TimesOut, checks), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(false, "Serving")]
+    [InlineData(true, "")]
+    public void Connect_ToASilentDatabase_IsObserved_UnlessAPortForwardAcceptsIt(bool usesPortForward, string connect)
+    {
+        var site = new SiteConfig("a", "a:6379", null, null) { Settings = new("a") { PortForward = usesPortForward } };
+        var monitor = new TestdbMonitor(new() { Sites = [site] }, TimeProvider.System, NullLogger<TestdbMonitor>.Instance);
+
+        monitor.Observe(new("a", TestdbRoute.Own, site.Testdb), new(TestdbStatus.Silent, null, null) { Connect = TestdbStatus.Serving });
+
+        var checks = DatabaseChecks.From(readyPods: 3, monitor["a"]);
+        Assert.Equal((connect, TestdbStatus.Silent), ($"{checks.Connect}", checks.Ping));
+    }
+
     [Fact]
-    public void Prediction_OfAReleaseWithoutChecks_HasNoExplanation() =>
-        Assert.Null(PodResult.Explain(new("pods", PredictionState.Decided, default) { Observed = Question.TimesOut }));
+    public void Prediction_OfAReleaseWithoutChecks_HasNoExplanation() => Assert.Null(PodResult.Explain(Decided));
 }
