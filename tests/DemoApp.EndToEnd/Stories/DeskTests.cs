@@ -26,7 +26,7 @@ public sealed class DeskTests
         (await program.BreakByKubectlAsync()).Succeeded();
         await Until.SeenAsync(
             "the first result", async () => $"{(await ReadAsync(program))["result"]}",
-            result => result.StartsWith("You predicted “works”. The shop timed out", StringComparison.Ordinal));
+            result => result.StartsWith("You predicted “works”. The shop timed out: the readiness probe", StringComparison.Ordinal));
         await StopsAtAsync(program, "defaults");
         Assert.Equal(409, (await CallAsync(program, "/slides/reconnect")).Status);
         Assert.InRange((double)(await SendAsync(program, "defaults"))["bars"]![0]!["waitedMs"]!, 4000, double.MaxValue);

@@ -3,14 +3,14 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Before the talk" [level=2]
-      - status: "✓ Rehearsed in 8.3 s: ready for the stage."
+      - status: "✓ Rehearsed in 1 min 10 s: ready for the stage."
       - heading "Rehearsal checklist" [level=3]
       - list:
         - listitem: "passed: Phones can open the address on the stage, unless the Wi-Fi isolates clients. Try it with one phone."
         - listitem: "passed: The stage page is open (1280 × 720)."
         - listitem: "passed: A passcode is set."
         - listitem: "passed: Operations are stored, and continue after a restart."
-        - listitem: "passed: All six acts worked: Break 0.3 s, Watch 4.4 s, Fail over 0.7 s, Repair 0.7 s, Reset 0.9 s."
+        - listitem: "passed: All six acts worked: Break 8.6 s, Watch 19.9 s, Fail over 8.5 s, Repair 10.9 s, Reset 14.7 s."
       - paragraph:
         - text: The talk takes 5 to 20 minutes, and tells you what to say.
         - link "Open the stage":
@@ -19,6 +19,11 @@
       - group:
         - button "Rehearse"
         - paragraph: checks your setup in about a minute
+      - text: Running order
+      - combobox "Running order":
+        - option "5 minutes"
+        - option "12 minutes" [selected]
+        - option "20 minutes"
       - text: Break
       - combobox "Break":
         - option "demo-clustera" [selected]
@@ -59,7 +64,7 @@
       - list:
         - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "Replication between demo-clustera and demo-clusterb: lag 1 ms."
+        - listitem: "Replication between demo-clustera and demo-clusterb: lag 3 ms."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -82,19 +87,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 39s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 5m1s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 12s":
-            - row "demo-clustera-1 2/2 Running 0 9s":
-            - row "demo-clustera-2 2/2 Running 0 8s":
+            - row "demo-clustera-0 2/2 Running 0 58s":
+            - row "demo-clustera-1 2/2 Running 0 50s":
+            - row "demo-clustera-2 2/2 Running 0 47s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 6 s."
-        - listitem: "Database in demo-clustera: serving for 6 s."
+        - listitem: "Shop in demo-clustera: 200 for 32 s."
+        - listitem: "Database in demo-clustera: serving for 23 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -141,15 +146,15 @@
 #   Active-
 #   Active
 #   replication
-#   lag 1 ms
+#   lag 3 ms
 # drawn:
 #   demo-clustera
 #   Shop
 #   200
 #   Database
 #   serving
+#   −2:00
+#   −1:30
 #   −1:00
-#   −0:45
 #   −0:30
-#   −0:15
 #   now

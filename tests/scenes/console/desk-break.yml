@@ -7,12 +7,12 @@
         - listitem:
           - paragraph: Break
           - heading "No pod, no quorum, no database." [level=2]
-          - paragraph: demo-clustera lost all 3 Redis pods. The shop fails with 500.
-          - paragraph: Predict. We delete all database pods. Once they are back and ready, the shop…
+          - paragraph: demo-clustera lost all 3 Redis pods. The Service has no endpoint, so the shop fails with 500.
+          - paragraph: Predict. A cluster recovery replaces all database pods. Once they are ready, the shop…
           - group:
-            - group "Predict. We delete all database pods. Once they are back and ready, the shop…":
+            - group "Predict. A cluster recovery replaces all database pods. Once they are ready, the shop…":
               - button "works" [pressed]
-              - button "is refused"
+              - button "gets connection refused"
               - button "times out"
           - group:
             - button "Breaking demo-clustera …" [disabled]
@@ -43,7 +43,7 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has 1 endpoint. Database: down for 2 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveryReset."
+        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 3 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveryReset."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "Replication between demo-clustera and demo-clusterb: paused."
       - group "demo-clustera":
@@ -68,19 +68,18 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 RecoveryReset Valid 11s":
+            - row "demo-clustera 3 7.22.0-28 RecoveryReset Valid 19s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Terminating 0 11s":
-            - row "demo-clustera-1 2/2 Terminating 0 11s":
-            - row "demo-clustera-2 2/2 Terminating 0 11s":
+            - row "demo-clustera-0 0/2 Terminating 0 19s":
+            - row "demo-clustera-2 0/2 Terminating 0 19s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 7 s, then 500 for 2 s."
-        - listitem: "Database in demo-clustera: serving for at least 7 s, then down for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 15 s, then 500 for 3 s."
+        - listitem: "Database in demo-clustera: serving for at least 15 s, then down for 3 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -102,12 +101,12 @@
 #   demo-clustera
 #   Shop
 #   500 Error
-#   for 2 s
+#   for 3 s
 #   Service
 #   testdb
-#   1 endpoint
+#   no endpoint
 #   Database
-#   down for 2 s
+#   down for 3 s
 #   0 of 3 pods
 #   no quorum
 #   rec deletes its pods
@@ -134,6 +133,7 @@
 #   demo-clustera
 #   Shop
 #   200
+#   500
 #   Database
 #   serving
 #   −1:00

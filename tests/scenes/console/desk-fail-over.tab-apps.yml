@@ -14,8 +14,9 @@
           - button "✓ Watch"
         - listitem:
           - paragraph: Fail over
-          - heading "The shop is back. A plain client may not be." [level=2]
-          - paragraph: Do plain clients get a reply from the federated Service?
+          - heading "The shop is back. Other clients may not be." [level=2]
+          - paragraph: "The shop now uses testdb-federated: one address for both clusters' databases, although one is still silent."
+          - paragraph: Does every connection to it get a reply?
           - group:
             - button "Open ten connections"
           - group:
@@ -34,7 +35,7 @@
     - button "Other failures…"
     - group:
       - button "Start over"
-    - paragraph: The shop is back. A plain client may not be.
+    - paragraph: The shop is back. Other clients may not be.
   - region "Live state":
     - tabpanel "Apps":
       - region "Apps connected to testdb":
@@ -42,14 +43,14 @@
         - region "Apps connected to testdb, by cluster":
           - table:
             - rowgroup "demo-clustera":
-              - 'row "demo-clustera Down now: connections refused for 10 s and no response for 47 s. Results will appear when testdb is back."':
-                - 'rowheader "demo-clustera Down now: connections refused for 10 s and no response for 47 s. Results will appear when testdb is back."':
+              - 'row "demo-clustera Down now: connections refused for 21 s and no response for 1 min 54 s. Results will appear when testdb is back."':
+                - 'rowheader "demo-clustera Down now: connections refused for 21 s and no response for 1 min 54 s. Results will appear when testdb is back."':
                   - code: demo-clustera
-                  - text: "Down now: connections refused for 10 s and no response for 47 s. Results will appear when testdb is back."
-              - row "demoapp-shop this shop, for comparison Connections none for 43 s Commands/s 0":
+                  - text: "Down now: connections refused for 21 s and no response for 1 min 54 s. Results will appear when testdb is back."
+              - row "demoapp-shop this shop, for comparison Connections none for 1 min 33 s Commands/s 0":
                 - cell:
                   - strong
-              - row "orders-service SE.Redis 4.0.10.49648 Connections none for 43 s Commands/s 0":
+              - row "orders-service SE.Redis 4.0.39.20856 Connections none for 1 min 33 s Commands/s 0":
                 - cell:
                   - strong
   - region "The shop's page":

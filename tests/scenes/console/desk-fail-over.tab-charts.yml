@@ -14,8 +14,9 @@
           - button "✓ Watch"
         - listitem:
           - paragraph: Fail over
-          - heading "The shop is back. A plain client may not be." [level=2]
-          - paragraph: Do plain clients get a reply from the federated Service?
+          - heading "The shop is back. Other clients may not be." [level=2]
+          - paragraph: "The shop now uses testdb-federated: one address for both clusters' databases, although one is still silent."
+          - paragraph: Does every connection to it get a reply?
           - group:
             - button "Open ten connections"
           - group:
@@ -34,7 +35,7 @@
     - button "Other failures…"
     - group:
       - button "Start over"
-    - paragraph: The shop is back. A plain client may not be.
+    - paragraph: The shop is back. Other clients may not be.
   - region "Live state":
     - tabpanel "Charts":
       - region "Charts":

@@ -14,8 +14,9 @@
           - button "✓ Watch"
         - listitem:
           - paragraph: Fail over
-          - heading "The shop is back. A plain client may not be." [level=2]
-          - paragraph: Do plain clients get a reply from the federated Service?
+          - heading "The shop is back. Other clients may not be." [level=2]
+          - paragraph: "The shop now uses testdb-federated: one address for both clusters' databases, although one is still silent."
+          - paragraph: Does every connection to it get a reply?
           - group:
             - button "Open ten connections"
           - group:
@@ -34,7 +35,7 @@
     - button "Other failures…"
     - group:
       - button "Start over"
-    - paragraph: The shop is back. A plain client may not be.
+    - paragraph: The shop is back. Other clients may not be.
   - region "Live state":
     - tabpanel "Events":
       - region "Operations":
@@ -43,243 +44,243 @@
           - listitem:
             - group:
               - text: ▸
-              - time: 06:10:28
-              - text: Fail over Failover set up in 0.9 s. by presenter
+              - time: 13:58:38
+              - text: Fail over Failover set up in 2.3 s. by presenter
             - group:
               - button "Undo"
           - listitem:
             - group:
               - text: ▸
-              - time: 06:09:48
-              - text: Break demo-clustera The cluster is back after 8.2 s. Repair its database if that has not returned with it. by presenter
+              - time: 13:57:11
+              - text: Break demo-clustera The cluster is back after 19 s. Repair its database if that has not returned with it. by presenter
             - group:
               - button "Undo"
       - region "Events":
         - heading "Events" [level=2]
         - list "Events":
           - listitem:
-            - time: 06:10:29
+            - time: 13:58:41
             - code: demo-clustera
             - text: attendees see the shop again, via testdb-federated
           - listitem:
-            - time: 06:10:28
+            - time: 13:58:41
             - code
             - text: Set up the failover between demo-clustera and demo-clusterb (presenter)
           - listitem:
-            - time: 06:10:28
+            - time: 13:58:41
             - code: demo-clustera
             - text: shop routed via testdb-federated
           - listitem:
-            - time: 06:10:28
-            - code: demo-clustera
-            - text: "testdb-federated: demo-clustera-0 Silent, demo-clusterb/demo-clusterb-0 Serving"
-          - listitem:
-            - time: 06:10:28
+            - time: 13:58:39
             - code: demo-clusterb
             - text: "testdb-federated: demo-clustera/demo-clustera-0 Silent, demo-clusterb-0 Serving"
           - listitem:
-            - time: 06:10:28
+            - time: 13:58:39
+            - code: demo-clustera
+            - text: "testdb-federated: demo-clustera-0 Silent, demo-clusterb/demo-clusterb-0 Serving"
+          - listitem:
+            - time: 13:58:38
             - code
             - text: Setting up the failover between demo-clustera and demo-clusterb (presenter)
           - listitem:
-            - time: 06:09:59
+            - time: 13:57:33
             - code: demo-clustera
             - text: attendees get 504 via testdb
           - listitem:
-            - time: 06:09:58
+            - time: 13:57:33
             - code: demo-clustera
             - text: testdb Silent
           - listitem:
-            - time: 06:09:56
+            - time: 13:57:30
             - code: demo-clustera
             - text: Finished breaking demo-clustera (presenter)
           - listitem:
-            - time: 06:09:56
+            - time: 13:57:30
             - code: demo-clustera
             - text: Redis cluster Running
           - listitem:
-            - time: 06:09:56
+            - time: 13:57:30
             - code: demo-clustera
             - text: spec.clusterRecovery cleared
           - listitem:
-            - time: 06:09:56
+            - time: 13:57:30
             - code: demo-clustera
             - text: demo-clustera-2 2/2 Running
           - listitem:
-            - time: 06:09:55
+            - time: 13:57:30
             - code: demo-clustera
             - text: demo-clustera-2 1/2 Running
           - listitem:
-            - time: 06:09:55
+            - time: 13:57:30
             - code: demo-clustera
             - text: demo-clustera-2 0/2 Running
           - listitem:
-            - time: 06:09:55
+            - time: 13:57:30
             - code: demo-clustera
             - text: demo-clustera-2 0/2 ContainerCreating
           - listitem:
-            - time: 06:09:55
+            - time: 13:57:29
             - code: demo-clustera
             - text: demo-clustera-2 0/2 Pending
           - listitem:
-            - time: 06:09:55
+            - time: 13:57:29
             - code: demo-clustera
             - text: demo-clustera-1 2/2 Running
           - listitem:
-            - time: 06:09:55
+            - time: 13:57:29
             - code: demo-clustera
             - text: demo-clustera-1 1/2 Running
           - listitem:
-            - time: 06:09:55
+            - time: 13:57:29
             - code: demo-clustera
             - text: demo-clustera-1 0/2 Running
           - listitem:
-            - time: 06:09:55
+            - time: 13:57:29
             - code: demo-clustera
             - text: endpoints 10.244.0.8:11069
           - listitem:
-            - time: 06:09:55
+            - time: 13:57:29
             - code: demo-clustera
             - text: demo-clustera-1 0/2 ContainerCreating
           - listitem:
-            - time: 06:09:54
+            - time: 13:57:29
             - code: demo-clustera
             - text: demo-clustera-1 0/2 Pending
           - listitem:
-            - time: 06:09:54
+            - time: 13:57:28
             - code: demo-clustera
             - text: Redis cluster Initializing
           - listitem:
-            - time: 06:09:54
+            - time: 13:57:28
             - code: demo-clustera
             - text: demo-clustera-0 2/2 Running
           - listitem:
-            - time: 06:09:54
+            - time: 13:57:28
             - code: demo-clustera
             - text: demo-clustera-0 1/2 Running
           - listitem:
-            - time: 06:09:54
+            - time: 13:57:28
             - code: demo-clustera
             - text: demo-clustera-0 0/2 Running
           - listitem:
-            - time: 06:09:54
+            - time: 13:57:28
             - code: demo-clustera
             - text: demo-clustera-0 0/2 ContainerCreating
           - listitem:
-            - time: 06:09:49
-            - code: demo-clustera
-            - text: attendees get 500 via testdb
-          - listitem:
-            - time: 06:09:49
+            - time: 13:57:13
             - code: demo-clustera
             - text: demo-clustera-0 0/2 Pending
           - listitem:
-            - time: 06:09:49
+            - time: 13:57:13
             - code: demo-clustera
             - text: Redis cluster RecoveringFirstPod
           - listitem:
-            - time: 06:09:49
-            - code: demo-clustera
-            - text: demo-clustera-1 deleted
-          - listitem:
-            - time: 06:09:49
+            - time: 13:57:13
             - code: demo-clustera
             - text: demo-clustera-0 deleted
           - listitem:
-            - time: 06:09:49
-            - code: demo-clustera
-            - text: demo-clustera-1 0/2 Terminating
-          - listitem:
-            - time: 06:09:49
+            - time: 13:57:13
             - code: demo-clustera
             - text: demo-clustera-2 deleted
           - listitem:
-            - time: 06:09:49
-            - code: demo-clustera
-            - text: demo-clustera-2 0/2 Terminating
-          - listitem:
-            - time: 06:09:49
+            - time: 13:57:13
             - code: demo-clustera
             - text: demo-clustera-0 0/2 Terminating
           - listitem:
-            - time: 06:09:49
+            - time: 13:57:13
+            - code: demo-clustera
+            - text: demo-clustera-1 deleted
+          - listitem:
+            - time: 13:57:12
+            - code: demo-clustera
+            - text: demo-clustera-2 0/2 Terminating
+          - listitem:
+            - time: 13:57:12
+            - code: demo-clustera
+            - text: demo-clustera-1 0/2 Terminating
+          - listitem:
+            - time: 13:57:12
             - code: demo-clustera
             - text: endpoints <none>
           - listitem:
-            - time: 06:09:48
+            - time: 13:57:12
             - code: demo-clustera
-            - text: demo-clustera-1 2/2 Terminating
+            - text: attendees get 500 via testdb
           - listitem:
-            - time: 06:09:48
-            - code: demo-clustera
-            - text: demo-clustera-2 2/2 Terminating
-          - listitem:
-            - time: 06:09:48
+            - time: 13:57:12
             - code: demo-clustera
             - text: testdb Down
           - listitem:
-            - time: 06:09:48
+            - time: 13:57:12
             - code: demo-clustera
             - text: demo-clustera-0 2/2 Terminating
           - listitem:
-            - time: 06:09:48
+            - time: 13:57:12
+            - code: demo-clustera
+            - text: demo-clustera-2 2/2 Terminating
+          - listitem:
+            - time: 13:57:11
+            - code: demo-clustera
+            - text: demo-clustera-1 2/2 Terminating
+          - listitem:
+            - time: 13:57:11
             - code: demo-clustera
             - text: Redis cluster RecoveryReset
           - listitem:
-            - time: 06:09:48
+            - time: 13:57:11
             - code: demo-clustera
             - text: spec.clusterRecovery set to true
           - listitem:
-            - time: 06:09:48
+            - time: 13:57:11
             - code: demo-clustera
             - text: Breaking demo-clustera (presenter)
           - listitem:
-            - time: 06:09:41
+            - time: 13:56:59
             - code: demo-clusterb
             - text: endpoints 10.244.1.2:11069
           - listitem:
-            - time: 06:09:41
+            - time: 13:56:58
             - code: demo-clustera
             - text: endpoints 10.244.0.2:11069
           - listitem:
-            - time: 06:09:41
+            - time: 13:56:57
+            - code: demo-clusterb
+            - text: endpoints 10.244.0.3:11069
+          - listitem:
+            - time: 13:56:57
             - code: demo-clusterb
             - text: demo-clusterb-0 2/2 Running; demo-clusterb-1 2/2 Running; demo-clusterb-2 2/2 Running; demo-clusterb-services-rigger-dh5tlswn26-c2p48 1/1 Running; demoapp-4x8p8wm2h7-bpzz7 1/1 Running; redis-enterprise-operator-rp65mz28xg-p4ldp 2/2 Running
           - listitem:
-            - time: 06:09:41
-            - code: demo-clustera
+            - time: 13:56:57
+            - code: demo-clusterb
+            - text: API server reachable
+          - listitem:
+            - time: 13:56:57
+            - code: demo-clusterb
             - text: Redis cluster Running
           - listitem:
-            - time: 06:09:41
+            - time: 13:56:57
+            - code: demo-clustera
+            - text: API server reachable
+          - listitem:
+            - time: 13:56:57
             - code: demo-clustera
             - text: demo-clustera-0 2/2 Running; demo-clustera-1 2/2 Running; demo-clustera-2 2/2 Running; demo-clustera-services-rigger-dh5tlswn26-c2p48 1/1 Running; demoapp-4x8p8wm2h7-bpzz7 1/1 Running; redis-enterprise-operator-rp65mz28xg-p4ldp 2/2 Running
           - listitem:
-            - time: 06:09:41
-            - code: demo-clusterb
+            - time: 13:56:57
+            - code: demo-clustera
+            - text: endpoints 10.244.0.3:11069
+          - listitem:
+            - time: 13:56:57
+            - code: demo-clustera
             - text: Redis cluster Running
           - listitem:
-            - time: 06:09:41
+            - time: 13:56:56
             - code: demo-clusterb
-            - text: endpoints 10.244.0.3:11069
-          - listitem:
-            - time: 06:09:41
-            - code: demo-clusterb
-            - text: API server reachable
-          - listitem:
-            - time: 06:09:41
-            - code: demo-clustera
-            - text: API server reachable
-          - listitem:
-            - time: 06:09:41
-            - code: demo-clustera
-            - text: endpoints 10.244.0.3:11069
-          - listitem:
-            - time: 06:09:41
-            - code: demo-clustera
             - text: testdb Serving
           - listitem:
-            - time: 06:09:41
-            - code: demo-clusterb
+            - time: 13:56:56
+            - code: demo-clustera
             - text: testdb Serving
   - region "The shop's page":
     - combobox "The shop of":

@@ -14,8 +14,9 @@
           - button "✓ Watch"
         - listitem:
           - paragraph: Fail over
-          - heading "The shop is back. A plain client may not be." [level=2]
-          - paragraph: Do plain clients get a reply from the federated Service?
+          - heading "The shop is back. Other clients may not be." [level=2]
+          - paragraph: "The shop now uses testdb-federated: one address for both clusters' databases, although one is still silent."
+          - paragraph: Does every connection to it get a reply?
           - group:
             - button "Open ten connections"
           - group:
@@ -34,7 +35,7 @@
     - button "Other failures…"
     - group:
       - button "Start over"
-    - paragraph: The shop is back. A plain client may not be.
+    - paragraph: The shop is back. Other clients may not be.
   - region "Live state":
     - tabpanel "kubectl":
       - article "demo-clustera":
@@ -45,19 +46,19 @@
             - rowgroup:
               - row "NAME NODES VERSION STATE SPEC STATUS AGE":
             - rowgroup:
-              - row "demo-clustera 3 7.22.0-28 Running Valid 52s":
+              - row "demo-clustera 3 7.22.0-28 Running Valid 109s":
         - paragraph: $ kubectl get pods
         - region "The pods of demo-clustera":
           - table:
             - rowgroup:
               - row "NAME READY STATUS RESTARTS AGE":
             - rowgroup:
-              - row "demo-clustera-0 2/2 Running 0 44s":
-              - row "demo-clustera-1 2/2 Running 0 38s":
-              - row "demo-clustera-2 2/2 Running 0 37s":
-              - row "demo-clustera-services-rigger-dh5tlswn26-c2p48 1/1 Running 0 52s":
-              - row "demoapp-4x8p8wm2h7-bpzz7 1/1 Running 0 52s":
-              - row "redis-enterprise-operator-rp65mz28xg-p4ldp 2/2 Running 0 52s":
+              - row "demo-clustera-0 2/2 Running 0 92s":
+              - row "demo-clustera-1 2/2 Running 0 77s":
+              - row "demo-clustera-2 2/2 Running 0 76s":
+              - row "demo-clustera-services-rigger-dh5tlswn26-c2p48 1/1 Running 0 109s":
+              - row "demoapp-4x8p8wm2h7-bpzz7 1/1 Running 0 109s":
+              - row "redis-enterprise-operator-rp65mz28xg-p4ldp 2/2 Running 0 109s":
         - heading "testdb endpoints" [level=3]
         - paragraph: 10.244.0.8:11069
         - paragraph: "Last probe: accepts connections but does not answer within 4000 ms"
@@ -70,7 +71,7 @@
           - listitem:
             - text: remote
             - code: 10.244.1.2
-            - text: "Serving demo-clusterb/demo-clusterb-0: 4.6 ms"
+            - text: "Serving demo-clusterb/demo-clusterb-0: 14 ms"
         - heading "route" [level=3]
         - paragraph:
           - text: The shop connects via
@@ -83,19 +84,19 @@
             - rowgroup:
               - row "NAME NODES VERSION STATE SPEC STATUS AGE":
             - rowgroup:
-              - row "demo-clusterb 3 7.22.0-28 Running Valid 52s":
+              - row "demo-clusterb 3 7.22.0-28 Running Valid 109s":
         - paragraph: $ kubectl get pods
         - region "The pods of demo-clusterb":
           - table:
             - rowgroup:
               - row "NAME READY STATUS RESTARTS AGE":
             - rowgroup:
-              - row "demo-clusterb-0 2/2 Running 0 52s":
-              - row "demo-clusterb-1 2/2 Running 0 52s":
-              - row "demo-clusterb-2 2/2 Running 0 52s":
-              - row "demo-clusterb-services-rigger-dh5tlswn26-c2p48 1/1 Running 0 52s":
-              - row "demoapp-4x8p8wm2h7-bpzz7 1/1 Running 0 52s":
-              - row "redis-enterprise-operator-rp65mz28xg-p4ldp 2/2 Running 0 52s":
+              - row "demo-clusterb-0 2/2 Running 0 109s":
+              - row "demo-clusterb-1 2/2 Running 0 109s":
+              - row "demo-clusterb-2 2/2 Running 0 109s":
+              - row "demo-clusterb-services-rigger-dh5tlswn26-c2p48 1/1 Running 0 109s":
+              - row "demoapp-4x8p8wm2h7-bpzz7 1/1 Running 0 109s":
+              - row "redis-enterprise-operator-rp65mz28xg-p4ldp 2/2 Running 0 109s":
         - heading "testdb endpoints" [level=3]
         - paragraph: 10.244.1.2:11069
         - heading "testdb-federated endpoints" [level=3]
@@ -107,7 +108,7 @@
           - listitem:
             - text: local
             - code: 10.244.1.2
-            - text: "Serving demo-clusterb-0: 4.6 ms"
+            - text: "Serving demo-clusterb-0: 14 ms"
         - heading "route" [level=3]
         - paragraph:
           - text: The shop connects via

@@ -14,8 +14,9 @@
           - button "✓ Watch"
         - listitem:
           - paragraph: Fail over
-          - heading "The shop is back. A plain client may not be." [level=2]
-          - paragraph: Do plain clients get a reply from the federated Service?
+          - heading "The shop is back. Other clients may not be." [level=2]
+          - paragraph: "The shop now uses testdb-federated: one address for both clusters' databases, although one is still silent."
+          - paragraph: Does every connection to it get a reply?
           - group:
             - button "Open ten connections"
           - group:
@@ -34,19 +35,19 @@
     - button "Other failures…"
     - group:
       - button "Start over"
-    - paragraph: The shop is back. A plain client may not be.
+    - paragraph: The shop is back. Other clients may not be.
   - region "Live state":
     - tabpanel "Routes":
       - region "Test clients, during the outage in demo-clustera":
         - heading "Test clients, during the outage in demo-clustera" [level=2]
         - table:
           - rowgroup:
-            - row "test client, from 06:09:48 mostly got median wait served":
+            - row "test client, from 13:57:12 mostly got median wait served":
           - rowgroup:
-            - row "the library's defaults an error 5.4 s 0 of 245":
-            - row "a short timeout and a circuit breaker an error 0.2 ms 0 of 274":
-            - row "the same, and failover in the client a reply 3.2 ms 274 of 274":
-        - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5.4 s. A client with failover got a reply in 3.2 ms."
+            - row "the library's defaults an error 5.4 s 0 of 583":
+            - row "a short timeout and a circuit breaker an error 0.2 ms 0 of 604":
+            - row "the same, and failover in the client a reply 19 ms 604 of 604":
+        - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5.4 s. A client with failover got a reply in 19 ms."
         - group: ▸ All test requests, by route
   - region "The shop's page":
     - combobox "The shop of":

@@ -8,11 +8,12 @@
           - button "✓ Break"
         - listitem:
           - button "✓ Watch" [expanded]
-          - paragraph: "Kubernetes recreates the pods, and soon every check is green. But the operator recovers only the cluster. The database stays down until it is repaired, which only auto_recovery does without a person. You predicted “works”. The shop timed out: all 3 pods were ready, but the database did not reply. With the defaults, your request waits 5.4 s for an error. With a timeout, your request waits 1 s for an error."
+          - paragraph: Kubernetes recreates the pods, and soon every check is green. But the operator recovers only the cluster. The database stays down until it is repaired, which only auto_recovery does without a person. You predicted “works”. The shop timed out, although all 3 pods were ready. A TCP connect worked, but a PING got no reply, which the readiness probe misses. With the defaults, your request waits 5.8 s for an error. With a short timeout, your request waits 424 ms for an error.
         - listitem:
           - paragraph: Fail over
-          - heading "The shop is back. A plain client may not be." [level=2]
-          - paragraph: Do plain clients get a reply from the federated Service?
+          - heading "The shop is back. Other clients may not be." [level=2]
+          - paragraph: "The shop now uses testdb-federated: one address for both clusters' databases, although one is still silent."
+          - paragraph: Does every connection to it get a reply?
           - group:
             - button "Open ten connections"
           - group:
@@ -31,7 +32,7 @@
     - button "Other failures…"
     - group:
       - button "Start over"
-    - paragraph: The shop is back. A plain client may not be.
+    - paragraph: The shop is back. Other clients may not be.
   - region "Live state":
     - tabpanel "Overview":
       - list:
@@ -60,16 +61,16 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 51s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 108s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 43s":
-            - row "demo-clustera-1 2/2 Running 0 37s":
-            - row "demo-clustera-2 2/2 Running 0 36s":
+            - row "demo-clustera-0 2/2 Running 0 91s":
+            - row "demo-clustera-1 2/2 Running 0 76s":
+            - row "demo-clustera-2 2/2 Running 0 75s":
       - heading "testdb-federated endpoints" [level=3]
       - list:
         - listitem:
@@ -81,8 +82,8 @@
           - code: 10.244.1.2
           - text: Serving
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 7 s, then 500 for 9 s, then 504 for 30 s, then 200 for 3 s."
-        - listitem: "Database in demo-clustera: serving for at least 7 s, then down for 10 s, then silent for 32 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 15 s, then 500 for 21 s, then 504 for 1 min 8 s, then 200 for 3 s."
+        - listitem: "Database in demo-clustera: serving for at least 15 s, then down for 21 s, then silent for 1 min 11 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -137,17 +138,16 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 9 s
-#   504 · 30 s
-#   200
+#   500 · 21 s
+#   504 · 1 min 8 s
 #   Database
 #   serving
-#   down · 10 s
-#   silent · 32 s
+#   down · 21 s
+#   silent · 1 min 11 s
+#   −2:00
+#   −1:30
 #   −1:00
-#   −0:45
 #   −0:30
-#   −0:15
 #   now
 #   Break
 #   Fail over

@@ -10,8 +10,9 @@
           - button "✓ Watch"
         - listitem:
           - paragraph: Fail over
-          - heading "The shop is back. A plain client may not be." [level=2]
-          - paragraph: Do plain clients get a reply from the federated Service?
+          - heading "The shop is back. Other clients may not be." [level=2]
+          - paragraph: "The shop now uses testdb-federated: one address for both clusters' databases, although one is still silent."
+          - paragraph: Does every connection to it get a reply?
           - group:
             - button "Open ten connections"
           - group:
@@ -30,7 +31,7 @@
     - button "Other failures…"
     - group:
       - button "Start over"
-    - paragraph: The shop is back. A plain client may not be.
+    - paragraph: The shop is back. Other clients may not be.
   - region "Live state":
     - tabpanel "Overview":
       - list:
@@ -59,16 +60,16 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 51s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 108s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 43s":
-            - row "demo-clustera-1 2/2 Running 0 37s":
-            - row "demo-clustera-2 2/2 Running 0 36s":
+            - row "demo-clustera-0 2/2 Running 0 91s":
+            - row "demo-clustera-1 2/2 Running 0 76s":
+            - row "demo-clustera-2 2/2 Running 0 75s":
       - heading "testdb-federated endpoints" [level=3]
       - list:
         - listitem:
@@ -80,8 +81,8 @@
           - code: 10.244.1.2
           - text: Serving
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 7 s, then 500 for 9 s, then 504 for 30 s, then 200 for 3 s."
-        - listitem: "Database in demo-clustera: serving for at least 7 s, then down for 10 s, then silent for 32 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 15 s, then 500 for 21 s, then 504 for 1 min 8 s, then 200 for 3 s."
+        - listitem: "Database in demo-clustera: serving for at least 15 s, then down for 21 s, then silent for 1 min 11 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -136,17 +137,16 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 9 s
-#   504 · 30 s
-#   200
+#   500 · 21 s
+#   504 · 1 min 8 s
 #   Database
 #   serving
-#   down · 10 s
-#   silent · 32 s
+#   down · 21 s
+#   silent · 1 min 11 s
+#   −2:00
+#   −1:30
 #   −1:00
-#   −0:45
 #   −0:30
-#   −0:15
 #   now
 #   Break
 #   Fail over

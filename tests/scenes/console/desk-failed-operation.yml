@@ -8,11 +8,11 @@
           - paragraph: Break
           - heading "No pod, no quorum, no database." [level=2]
           - paragraph: demo-clustera lost all 3 Redis pods. The Service has no endpoint, so the shop fails with 500.
-          - paragraph: Predict. We delete all database pods. Once they are back and ready, the shop…
+          - paragraph: Predict. A cluster recovery replaces all database pods. Once they are ready, the shop…
           - group:
-            - group "Predict. We delete all database pods. Once they are back and ready, the shop…":
+            - group "Predict. A cluster recovery replaces all database pods. Once they are ready, the shop…":
               - button "works"
-              - button "is refused"
+              - button "gets connection refused"
               - button "times out"
           - group:
             - button "Waiting for the pods …" [disabled]
@@ -67,17 +67,17 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 RecoveringFirstPod Valid 14s":
+            - row "demo-clustera 3 7.22.0-28 RecoveringFirstPod Valid 38s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 0/2 Pending 0 10s":
+            - row "demo-clustera-0 0/2 Pending 0 9s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 3 s, then 500 for 10 s."
-        - listitem: "Database in demo-clustera: serving for at least 3 s, then down for 10 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 27 s, then 500 for 10 s."
+        - listitem: "Database in demo-clustera: serving for at least 27 s, then down for 10 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -133,6 +133,7 @@
 #   200
 #   500 · 10 s
 #   Database
+#   serving
 #   down · 10 s
 #   −1:00
 #   −0:45

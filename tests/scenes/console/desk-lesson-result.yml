@@ -5,9 +5,9 @@
       - paragraph:
         - text: The outage
         - link "Replay":
-          - /url: /replay/20270109-060948-demo-clustera
+          - /url: /replay/20270110-135711-demo-clustera
         - link "Report":
-          - /url: /report/20270109-060948-demo-clustera
+          - /url: /report/20270110-135711-demo-clustera
       - list "Outline":
         - listitem:
           - button "✓ Back to the ending"
@@ -15,8 +15,8 @@
       - list "Lessons":
         - listitem:
           - button "✓ Lose one pod" [expanded]
-          - heading "One lost pod cost 1 second." [level=2]
-          - paragraph: "Another pod took over, and the lost one returned without a person. Failed requests: 21 of 34 before, 0 of 1 now."
+          - heading "One lost pod cost 2 seconds." [level=2]
+          - paragraph: "Another pod took over, and the lost one returned without a person. Failed requests: 40 of 71 before, 2 of 3 now."
           - group:
             - 'button "Next: Break it again, prepared"'
             - button "Play it again"
@@ -29,18 +29,18 @@
     - button "Other failures…"
     - group:
       - button "Start over"
-    - paragraph: One lost pod cost 1 second.
+    - paragraph: One lost pod cost 2 seconds.
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: 39 s shop downtime, all pods lost
-        - listitem: 1 s shop downtime, one pod lost
+        - listitem: 1 min 29 s shop downtime, all pods lost
+        - listitem: 2 s shop downtime, one pod lost
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 9 s, then 504 for 30 s, then 200 for 27 s."
-        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 10 s, then silent for 54 s, then down for 0.1 s, then serving for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 21 s, then 504 for 1 min 8 s, then 200 for 1 min 11 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 21 s, then silent for 2 min 14 s, then down for 0.7 s, then serving for 3 s."
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 0.0 s, then 200 for 2 s."
-        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 0.4 s, then serving for 1 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 2 s, then 200 for 3 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 2 s, then serving for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -60,25 +60,25 @@
 # drawn:
 #   All pods lost: demo-clustera
 #   Shop
-#   200
-#   500 · 9 s
-#   504 · 30 s
+#   500 · 21 s
+#   504 · 1 min 8 s
 #   200
 #   Database
-#   down · 10 s
-#   silent · 54 s
+#   down
+#   silent · 2 min 14 s
 #   0:00
-#   0:15
 #   0:30
-#   0:45
 #   1:00
+#   1:30
+#   2:00
+#   2:30
 # drawn:
 #   One pod lost: demo-clustera
 #   Shop
-#   200
 #   Database
 #   0:00
-#   0:15
 #   0:30
-#   0:45
 #   1:00
+#   1:30
+#   2:00
+#   2:30

@@ -26,7 +26,7 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 2 s. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 3 s. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "Replication between demo-clustera and demo-clusterb: paused."
       - group "demo-clustera":
@@ -51,19 +51,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 92s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 3m47s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 0/2 Pending 0 2s":
-            - row "demo-clustera-1 2/2 Running 0 78s":
-            - row "demo-clustera-2 2/2 Running 0 77s":
+            - row "demo-clustera-0 0/2 Terminating 0 3m30s":
+            - row "demo-clustera-1 2/2 Running 0 3m15s":
+            - row "demo-clustera-2 2/2 Running 0 3m14s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 7 s, then 500 for 9 s, then 504 for 30 s, then 200 for 42 s, then 500 for 0.0 s, then 200 for 2 s."
-        - listitem: "Database in demo-clustera: serving for at least 7 s, then down for 10 s, then silent for 54 s, then down for 0.1 s, then serving for 17 s, then down for 0.4 s, then serving for 1 s."
+        - listitem: "Shop in demo-clustera: 200 for 1 min 59 s, then 500 for 1 s, then 200 for 1 s."
+        - listitem: "Database in demo-clustera: silent for 2 min 14 s, then down for 0.7 s, then serving for 52 s, then down for 2 s, then serving for 0.8 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -85,12 +85,12 @@
 #   demo-clustera
 #   Shop
 #   500 Error
-#   for 2 s
+#   for 3 s
 #   Service
 #   testdb
 #   no endpoint
 #   Database
-#   down for 2 s
+#   down for 3 s
 #   2 of 3 pods ready
 #   quorum
 #   Redis Enterprise cluster (rec)
@@ -117,12 +117,8 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500
-#   504 · 30 s
-#   200
 #   Database
-#   down
-#   silent · 54 s
+#   silent · 2 min 14 s
 #   serving
 #   −2:00
 #   −1:30

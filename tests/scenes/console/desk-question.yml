@@ -9,7 +9,7 @@
         - listitem:
           - paragraph: Watch
           - heading "The pods are back. The database is not." [level=2]
-          - paragraph: It may stay down until somebody repairs it. The shop can use another cluster's copy of the data.
+          - paragraph: "The failover points the shop to a federated Service: one address for the databases of both clusters."
           - paragraph: Predict. One Service gets both databases. Which new connections get a reply?
           - group:
             - group "Predict. One Service gets both databases. Which new connections get a reply?":
@@ -63,19 +63,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 46s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 95s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 38s":
-            - row "demo-clustera-1 2/2 Running 0 32s":
-            - row "demo-clustera-2 2/2 Running 0 31s":
+            - row "demo-clustera-0 2/2 Running 0 78s":
+            - row "demo-clustera-1 2/2 Running 0 63s":
+            - row "demo-clustera-2 2/2 Running 0 62s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 7 s, then 500 for 9 s, then 504 for 28 s."
-        - listitem: "Database in demo-clustera: serving for at least 7 s, then down for 10 s, then silent for 27 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 15 s, then 500 for 21 s, then 504 for 58 s."
+        - listitem: "Database in demo-clustera: serving for at least 15 s, then down for 21 s, then silent for 58 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -97,7 +97,7 @@
 #   demo-clustera
 #   Shop
 #   504 Timeout
-#   for 27 s
+#   for 58 s
 #   Service
 #   testdb
 #   1 endpoint
@@ -129,15 +129,15 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 9 s
-#   504 · 28 s
+#   500 · 21 s
+#   504 · 58 s
 #   Database
 #   serving
-#   down · 10 s
-#   silent · 27 s
+#   down · 21 s
+#   silent · 58 s
+#   −2:00
+#   −1:30
 #   −1:00
-#   −0:45
 #   −0:30
-#   −0:15
 #   now
 #   Break

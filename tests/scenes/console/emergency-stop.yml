@@ -5,7 +5,7 @@
   - region "Emergency stop":
     - alert:
       - strong: Emergency stop
-      - text: By presenter at 06:09:20. Until the stop is lifted, you can only repair, reset, or end a fault.
+      - text: By presenter at 13:56:31. Until the stop is lifted, you can only repair, reset, or end a fault.
     - group:
       - text: Reason (shown to everyone)
       - textbox "Reason (shown to everyone)" [required]
@@ -67,19 +67,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 8s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 14s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 8s":
-            - row "demo-clustera-1 2/2 Running 0 8s":
-            - row "demo-clustera-2 2/2 Running 0 8s":
+            - row "demo-clustera-0 2/2 Running 0 14s":
+            - row "demo-clustera-1 2/2 Running 0 14s":
+            - row "demo-clustera-2 2/2 Running 0 14s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 7 s."
-        - listitem: "Database in demo-clustera: serving for at least 7 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 13 s."
+        - listitem: "Database in demo-clustera: serving for at least 13 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]

@@ -5,18 +5,19 @@
       - paragraph:
         - text: The outage
         - link "Replay":
-          - /url: /replay/20270109-061444-demo-clustera
+          - /url: /replay/20270110-140439-demo-clustera
         - link "Report":
-          - /url: /report/20270109-061444-demo-clustera
+          - /url: /report/20270110-140439-demo-clustera
       - list "Outline":
         - listitem:
           - button "✓ The ending" [expanded]
           - heading "The outage is over." [level=2]
-          - paragraph: A short timeout and a circuit breaker gave an error in 0.2 ms. The library's defaults gave no reply for 3 s.
+          - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5.4 s."
           - paragraph:
-            - link "Your page to take home":
-              - /url: /takeaways
             - button "Go deeper with kubectl"
+          - group:
+            - link "Open your page to take home":
+              - /url: /takeaways
           - group:
             - 'button "Next: Lose one pod"'
           - group: Connect kubectl
@@ -62,13 +63,13 @@
       - region "Takeaways":
         - list:
           - listitem: Ready pods are not a working database.
-          - listitem: Every call needs error handling.
-          - listitem: The replica has to exist before the outage.
+          - listitem: Every call needs a short timeout.
+          - listitem: A failover needs a second copy, and a client that reconnects.
         - list:
-          - listitem: 3 s shop downtime
+          - listitem: 37 s shop downtime
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 6 s, then 500 for 3 s, then 200 for 3 s."
-        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 4 s, then serving for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 22 s, then 500 for 18 s, then 504 for 19 s, then 200 for 31 s."
+        - listitem: "Database in demo-clustera: serving for at least 22 s, then down for 19 s, then silent for 40 s, then down for 2 s, then serving for 7 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -120,15 +121,19 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 3 s
+#   500 · 18 s
+#   504 · 19 s
 #   200
 #   Database
 #   serving
-#   down · 4 s
-#   serving
-#   −0:05
+#   down · 19 s
+#   silent · 40 s
 #   0:00
-#   0:05
+#   0:15
+#   0:30
+#   0:45
+#   1:00
+#   1:15
 #   Break
 #   Fail over
 #   Repair

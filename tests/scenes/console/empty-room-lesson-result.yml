@@ -5,9 +5,9 @@
       - paragraph:
         - text: The outage
         - link "Replay":
-          - /url: /replay/20270109-061444-demo-clustera
+          - /url: /replay/20270110-140439-demo-clustera
         - link "Report":
-          - /url: /report/20270109-061444-demo-clustera
+          - /url: /report/20270110-140439-demo-clustera
       - list "Outline":
         - listitem:
           - button "✓ Back to the ending"
@@ -33,14 +33,14 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: 3 s shop downtime, all pods lost
+        - listitem: 37 s shop downtime, all pods lost
         - listitem: 1 s shop downtime, one pod lost
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 6 s, then 500 for 3 s, then 200 for 3 s."
-        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 4 s, then serving for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 22 s, then 500 for 18 s, then 504 for 19 s, then 200 for 31 s."
+        - listitem: "Database in demo-clustera: serving for at least 22 s, then down for 19 s, then silent for 40 s, then down for 2 s, then serving for 7 s."
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 6 s, then 500 for 1.0 s, then 200 for 2 s."
-        - listitem: "Database in demo-clustera: down for 4 s, then serving for 5 s, then down for 0.2 s, then serving for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 1 s, then 200 for 3 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 1 s, then serving for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -61,24 +61,27 @@
 #   All pods lost: demo-clustera
 #   Shop
 #   200
-#   500 · 3 s
+#   500 · 18 s
+#   504 · 19 s
 #   200
 #   Database
 #   serving
-#   down · 4 s
-#   serving
-#   −0:05
+#   down · 19 s
+#   silent · 40 s
 #   0:00
-#   0:05
+#   0:15
+#   0:30
+#   0:45
+#   1:00
+#   1:15
 # drawn:
 #   One pod lost: demo-clustera
 #   Shop
 #   200
-#   500
-#   200
 #   Database
-#   serving
-#   serving
-#   −0:05
 #   0:00
-#   0:05
+#   0:15
+#   0:30
+#   0:45
+#   1:00
+#   1:15

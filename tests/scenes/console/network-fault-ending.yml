@@ -5,22 +5,18 @@
       - paragraph:
         - text: The outage
         - link "Replay":
-          - /url: /replay/20270109-061121-demo-clustera
+          - /url: /replay/20270110-140116-demo-clustera
         - link "Report":
-          - /url: /report/20270109-061121-demo-clustera
+          - /url: /report/20270110-140116-demo-clustera
       - list "Outline":
         - listitem:
           - button "✓ The ending" [expanded]
           - heading "The outage is over." [level=2]
           - paragraph: The network fault in demo-clustera has ended. Nothing had to be repaired.
           - list:
-            - listitem: 9 s shop downtime
-            - listitem: 4 of 6 requests failed
+            - listitem: 19 s shop downtime
+            - listitem: 9 of 11 requests failed
             - listitem: 0 writes lost
-          - paragraph:
-            - link "Your page to take home":
-              - /url: /takeaways
-            - button "Go deeper with kubectl"
           - group:
             - 'button "Next: Lose one pod"'
           - group: Connect kubectl
@@ -46,7 +42,7 @@
       - list:
         - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "Replication between demo-clustera and demo-clusterb: active."
+        - listitem: "Replication between demo-clustera and demo-clusterb: lag 4 ms."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -69,19 +65,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 118s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 4m51s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 28s":
-            - row "demo-clustera-1 2/2 Running 0 104s":
-            - row "demo-clustera-2 2/2 Running 0 103s":
+            - row "demo-clustera-0 2/2 Running 0 66s":
+            - row "demo-clustera-1 2/2 Running 0 4m19s":
+            - row "demo-clustera-2 2/2 Running 0 4m18s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 14 s, then 504 for 9 s, then 200 for 2 s."
-        - listitem: "Database in demo-clustera: serving for 16 s, then silent for 7 s, then serving for 1 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 10 s, then 504 for 19 s, then 200 for 2 s."
+        - listitem: "Database in demo-clustera: serving for at least 10 s, then silent for 19 s, then serving for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -128,20 +124,22 @@
 #   Active-
 #   Active
 #   replication
-#   active
+#   lag 4 ms
 # drawn:
 #   demo-clustera
 #   Shop
 #   200
-#   504 · 9 s
+#   504 · 19 s
 #   200
 #   Database
 #   serving
-#   silent · 7 s
-#   serving
+#   silent · 19 s
 #   −0:05
 #   0:00
 #   0:05
 #   0:10
+#   0:15
+#   0:20
+#   0:25
 #   Start fault
 #   End fault

@@ -60,19 +60,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 110s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 4m30s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 20s":
-            - row "demo-clustera-1 2/2 Running 0 96s":
-            - row "demo-clustera-2 2/2 Running 0 95s":
+            - row "demo-clustera-0 2/2 Running 0 45s":
+            - row "demo-clustera-1 2/2 Running 0 3m58s":
+            - row "demo-clustera-2 2/2 Running 0 3m57s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 7 s, then 500 for 9 s, then 504 for 30 s, then 200 for 42 s, then 500 for 0.0 s, then 200 for 14 s, then 504 for 6 s."
-        - listitem: "Database in demo-clustera: serving for at least 7 s, then down for 10 s, then silent for 54 s, then down for 0.1 s, then serving for 17 s, then down for 0.4 s, then serving for 16 s, then silent for 4 s."
+        - listitem: "Shop in demo-clustera: 200 for 1 min 59 s, then 500 for 2 s, then 200 for 41 s, then 504 for 4 s."
+        - listitem: "Database in demo-clustera: silent for 2 min 14 s, then down for 0.7 s, then serving for 52 s, then down for 2 s, then serving for 40 s, then silent for 4 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -126,14 +126,9 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500
-#   504 · 30 s
 #   200
-#   200
-#   504
 #   Database
-#   down
-#   silent · 54 s
+#   silent
 #   serving
 #   serving
 #   −2:00

@@ -52,8 +52,8 @@
           - text: Shop
         - group
       - list:
-        - listitem: "Shop in my-redis: 200 for at least 6 s, then 504 for 4 s."
-        - listitem: "Database in my-redis: serving for at least 6 s, then silent for 4 s."
+        - listitem: "Shop in my-redis: 200 for at least 11 s, then 504 for 4 s."
+        - listitem: "Database in my-redis: serving for at least 11 s, then silent for 4 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "my-redis" [selected]

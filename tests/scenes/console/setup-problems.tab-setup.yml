@@ -14,11 +14,11 @@
           - paragraph: Break
           - heading "The shop depends on its database." [level=2]
           - paragraph: You will see why a call needs a timeout, and why a failover is not enough. First put something into the cart.
-          - paragraph: Predict. We delete all database pods. Once they are back and ready, the shop…
+          - paragraph: Predict. A cluster recovery replaces all database pods. Once they are ready, the shop…
           - group:
-            - group "Predict. We delete all database pods. Once they are back and ready, the shop…":
+            - group "Predict. A cluster recovery replaces all database pods. Once they are ready, the shop…":
               - button "works"
-              - button "is refused"
+              - button "gets connection refused"
               - button "times out"
           - group:
             - button "Break demo-clustera"
@@ -55,7 +55,7 @@
     - tabpanel "Setup":
       - group:
         - button "Check the setup"
-        - status: 1 of 19 checks failed at 06:11:43.
+        - status: 1 of 19 checks failed at 14:04:19.
       - heading "demo-clustera" [level=2]
       - list:
         - listitem:

@@ -37,7 +37,7 @@
       - list:
         - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "Replication between demo-clustera and demo-clusterb: lag 0 ms."
+        - listitem: "Replication between demo-clustera and demo-clusterb: lag 63 ms."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -60,19 +60,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 6s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 88s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 6s":
-            - row "demo-clustera-1 2/2 Running 0 6s":
-            - row "demo-clustera-2 2/2 Running 0 6s":
+            - row "demo-clustera-0 2/2 Running 0 88s":
+            - row "demo-clustera-1 2/2 Running 0 88s":
+            - row "demo-clustera-2 2/2 Running 0 88s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 5 s."
-        - listitem: "Database in demo-clustera: serving for at least 5 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 13 s, then 200 for at least 1 min 1 s."
+        - listitem: "Database in demo-clustera: serving for at least 13 s, then serving for at least 1 min 1 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -119,15 +119,17 @@
 #   Active-
 #   Active
 #   replication
-#   lag 0 ms
+#   lag 63 ms
 # drawn:
 #   demo-clustera
 #   Shop
 #   200
+#   200
 #   Database
 #   serving
+#   serving
+#   −2:00
+#   −1:30
 #   −1:00
-#   −0:45
 #   −0:30
-#   −0:15
 #   now

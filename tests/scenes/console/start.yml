@@ -27,11 +27,11 @@
           - paragraph: Break
           - heading "The shop depends on its database." [level=2]
           - paragraph: You will see why a call needs a timeout, and why a failover is not enough. First put something into the cart.
-          - paragraph: Predict. We delete all database pods. Once they are back and ready, the shop…
+          - paragraph: Predict. A cluster recovery replaces all database pods. Once they are ready, the shop…
           - group:
-            - group "Predict. We delete all database pods. Once they are back and ready, the shop…":
+            - group "Predict. A cluster recovery replaces all database pods. Once they are ready, the shop…":
               - button "works"
-              - button "is refused"
+              - button "gets connection refused"
               - button "times out"
           - group:
             - button "Break demo-clustera"
@@ -68,7 +68,7 @@
       - list:
         - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "Replication between demo-clustera and demo-clusterb: lag 0 ms."
+        - listitem: "Replication between demo-clustera and demo-clusterb: lag 63 ms."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -91,19 +91,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 6s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 88s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 6s":
-            - row "demo-clustera-1 2/2 Running 0 6s":
-            - row "demo-clustera-2 2/2 Running 0 6s":
+            - row "demo-clustera-0 2/2 Running 0 88s":
+            - row "demo-clustera-1 2/2 Running 0 88s":
+            - row "demo-clustera-2 2/2 Running 0 88s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 5 s."
-        - listitem: "Database in demo-clustera: serving for at least 5 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 13 s, then 200 for at least 1 min 1 s."
+        - listitem: "Database in demo-clustera: serving for at least 13 s, then serving for at least 1 min 1 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -150,15 +150,17 @@
 #   Active-
 #   Active
 #   replication
-#   lag 0 ms
+#   lag 63 ms
 # drawn:
 #   demo-clustera
 #   Shop
 #   200
+#   200
 #   Database
 #   serving
+#   serving
+#   −2:00
+#   −1:30
 #   −1:00
-#   −0:45
 #   −0:30
-#   −0:15
 #   now

@@ -7,7 +7,7 @@
     - group "The guide's text":
       - heading "Watch, slide 4 of 4" [level=2]
       - paragraph:
-        - timer "Length of the talk": 0:39
+        - timer "Length of the talk": 1:30
         - text: until 6:45
       - paragraph:
         - strong: Predict, on your phone.

@@ -7,12 +7,12 @@
     - group "The guide's text":
       - heading "Healthy, slide 1 of 1" [level=2]
       - paragraph:
-        - timer "Length of the talk": 0:04
+        - timer "Length of the talk": 0:18
         - text: until 2:00
       - paragraph:
         - strong: Predict, on your phone.
-      - paragraph: I delete all database pods, and Kubernetes brings them back.
-      - paragraph: Once they are all ready again, does the shop work, is it refused, or does it time out?
+      - paragraph: I start a cluster recovery, which replaces all database pods.
+      - paragraph: Once they are all ready again, does the shop work, get connection refused, or time out?
       - heading "The shop depends on its database." [level=2]
       - paragraph: Every page view reads and writes the Redis database in the shop's own cluster.
       - group:
@@ -31,10 +31,10 @@
   - region "Live state":
     - tabpanel "Slide":
       - paragraph: Predict, on your phone
-      - heading "We delete all database pods. Once they are back and ready, the shop…" [level=2]
+      - heading "A cluster recovery replaces all database pods. Once they are ready, the shop…" [level=2]
       - list:
         - listitem: works
-        - listitem: is refused
+        - listitem: gets connection refused
         - listitem: times out
       - paragraph: 1 has answered
   - region "The shop's page":

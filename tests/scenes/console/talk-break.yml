@@ -4,7 +4,7 @@
     - group "The guide's text":
       - heading "Break, act 2 of 6" [level=2]
       - paragraph:
-        - timer "Length of the talk": 0:08
+        - timer "Length of the talk": 0:32
         - text: until 3:15
       - paragraph: This patch starts a cluster recovery, and the operator deletes every pod.
       - paragraph:
@@ -19,7 +19,7 @@
       - paragraph: Press nothing. Waiting for the pods in demo-clustera to come back.
       - paragraph: "Next: The pods return. In the lab, 500 turns into 504."
       - list:
-        - listitem: "demo-clustera: rec RecoveringFirstPod · the operator is at work"
+        - listitem: "demo-clustera: rec RecoveryReset · the operator is at work"
       - group: The same with kubectl
       - group: Pause, stop, clock and notes
       - group: Questions that audiences ask
@@ -30,7 +30,7 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 2 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveringFirstPod."
+        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 3 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveryReset."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "Replication between demo-clustera and demo-clusterb: paused."
       - group "demo-clustera":
@@ -55,17 +55,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 RecoveringFirstPod Valid 49s":
+            - row "demo-clustera 3 7.22.0-28 RecoveryReset Valid 5m48s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 0/2 Pending 0 2s":
+            - row "demo-clustera-0 0/2 Terminating 0 105s":
+            - row "demo-clustera-1 2/2 Terminating 0 97s":
+            - row "demo-clustera-2 2/2 Terminating 0 94s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 14 s, then 500 for 2 s."
-        - listitem: "Database in demo-clustera: serving for 13 s, then down for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for 1 min 17 s, then 500 for 2 s."
+        - listitem: "Database in demo-clustera: serving for 1 min 8 s, then down for 3 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -87,16 +89,16 @@
 #   demo-clustera
 #   Shop
 #   500 Error
-#   for 2 s
+#   for 3 s
 #   Service
 #   testdb
 #   no endpoint
 #   Database
-#   down for 2 s
+#   down for 3 s
 #   0 of 3 pods
 #   no quorum
-#   Redis cluster
-#   RecoveringFirstPod
+#   rec deletes its pods
+#   RecoveryReset
 #   B
 #   demo-clusterb
 #   Shop
@@ -108,7 +110,7 @@
 #   serving
 #   3 of 3 pods ready
 #   quorum
-#   Redis cluster
+#   Redis cluster (rec)
 #   Running
 #   Active-
 #   Active
@@ -121,9 +123,9 @@
 #   200
 #   Database
 #   serving
+#   −2:00
+#   −1:30
 #   −1:00
-#   −0:45
 #   −0:30
-#   −0:15
 #   now
 #   Break

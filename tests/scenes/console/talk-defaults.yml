@@ -7,7 +7,7 @@
     - group "The guide's text":
       - heading "Watch, slide 2 of 4" [level=2]
       - paragraph:
-        - timer "Length of the talk": 0:30
+        - timer "Length of the talk": 1:17
         - text: until 6:00
       - paragraph:
         - text: The shop fails fast because it was built to. Here is
@@ -31,11 +31,11 @@
     - paragraph: Watch, slide 2 of 4. The pods are back. The database is not.
   - region "Live state":
     - tabpanel "Slide":
-      - heading "With the defaults, your phone waits 5.7 s for an error." [level=2]
+      - heading "With the defaults, your phone waits 5.6 s for an error." [level=2]
       - paragraph: Each phone reads from the database, through StackExchange.Redis with its default settings.
       - mark: await db.Strings.GetAsync(Key);
       - list:
-        - listitem: library's defaults 5.7 s
+        - listitem: library's defaults 5.6 s
       - paragraph: The database is silent, so the request fails. A page that made this call would hang just as long.
   - region "The shop's page":
     - combobox "The shop of":

@@ -4,7 +4,7 @@
     - group "The guide's text":
       - heading "Fail over, act 4 of 6" [level=2]
       - paragraph:
-        - timer "Length of the talk": 0:45
+        - timer "Length of the talk": 1:40
         - text: until 7:30
       - paragraph:
         - strong: Another cluster has had the data all along.
@@ -56,16 +56,16 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 86s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 6m56s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 39s":
-            - row "demo-clustera-1 2/2 Running 0 36s":
-            - row "demo-clustera-2 2/2 Running 0 35s":
+            - row "demo-clustera-0 2/2 Running 0 70s":
+            - row "demo-clustera-1 2/2 Running 0 58s":
+            - row "demo-clustera-2 2/2 Running 0 57s":
       - heading "testdb-federated endpoints" [level=3]
       - list:
         - listitem:
@@ -77,8 +77,8 @@
           - code: 10.244.1.2
           - text: Serving
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 14 s, then 500 for 8 s, then 504 for 26 s, then 200 for 5 s."
-        - listitem: "Database in demo-clustera: serving for 13 s, then down for 8 s, then silent for 32 s."
+        - listitem: "Shop in demo-clustera: 200 for 1 min 17 s, then 500 for 19 s, then 504 for 47 s, then 200 for 4 s."
+        - listitem: "Database in demo-clustera: serving for 1 min 8 s, then down for 19 s, then silent for 52 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -133,12 +133,12 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500
-#   504 · 26 s
+#   500 · 19 s
+#   504 · 47 s
 #   Database
 #   serving
-#   down
-#   silent · 32 s
+#   down · 19 s
+#   silent · 52 s
 #   −2:00
 #   −1:30
 #   −1:00

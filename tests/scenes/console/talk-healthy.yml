@@ -6,12 +6,15 @@
       - paragraph:
         - timer "Length of the talk": 0:02
         - text: until 1:00
-      - paragraph: Scan the code, and put something in your cart.
       - paragraph:
-        - text: The shop runs in 2 clusters, each with its own copy of a Redis database. The copies are
+        - text: A silent database
+        - strong: hangs every page that needs it
+        - text: . You will learn how to survive that.
+      - paragraph: Scan the code, and fill your cart. Every page writes to Redis.
+      - paragraph:
+        - text: The shop runs in 2 clusters, each with its own copy of that database. The copies are
         - strong: Active-Active
         - text: ": each takes writes, and sends them to the others."
-      - paragraph: Every page view writes to that database.
       - heading "The shop depends on its database." [level=2]
       - paragraph: Every page view reads and writes the Redis database in the shop's own cluster.
       - group:
@@ -31,7 +34,7 @@
       - list:
         - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "Replication between demo-clustera and demo-clusterb: lag 0 ms."
+        - listitem: "Replication between demo-clustera and demo-clusterb: lag 11 ms."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -54,19 +57,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 43s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 5m19s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 16s":
-            - row "demo-clustera-1 2/2 Running 0 13s":
-            - row "demo-clustera-2 2/2 Running 0 12s":
+            - row "demo-clustera-0 2/2 Running 0 76s":
+            - row "demo-clustera-1 2/2 Running 0 68s":
+            - row "demo-clustera-2 2/2 Running 0 65s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 10 s."
-        - listitem: "Database in demo-clustera: serving for 10 s."
+        - listitem: "Shop in demo-clustera: 200 for 50 s."
+        - listitem: "Database in demo-clustera: serving for 41 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -113,15 +116,15 @@
 #   Active-
 #   Active
 #   replication
-#   lag 0 ms
+#   lag 11 ms
 # drawn:
 #   demo-clustera
 #   Shop
 #   200
 #   Database
 #   serving
+#   −2:00
+#   −1:30
 #   −1:00
-#   −0:45
 #   −0:30
-#   −0:15
 #   now

@@ -4,7 +4,7 @@
     - group "The guide's text":
       - heading "Lose one pod" [level=2]
       - paragraph:
-        - timer "Length of the talk": 1:20
+        - timer "Length of the talk": 2:33
         - text: skip this
       - paragraph:
         - strong: One lost pod cost 1 second.
@@ -13,7 +13,7 @@
         - strong: nobody had to do anything
         - text: . A quorum is there for this.
       - heading "One lost pod cost 1 second." [level=2]
-      - paragraph: "Another pod took over, and the lost one returned without a person. Failed requests: 17 of 28 before, 0 of 3 now."
+      - paragraph: "Another pod took over, and the lost one returned without a person. Failed requests: 32 of 51 before, 0 of 3 now."
       - group:
         - 'button "Next: Break it again, prepared"'
         - button "Play it again"
@@ -28,14 +28,14 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: 34 s shop downtime, all pods lost
+        - listitem: 1 min 6 s shop downtime, all pods lost
         - listitem: 1 s shop downtime, one pod lost
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 14 s, then 500 for 8 s, then 504 for 26 s, then 200 for 26 s."
-        - listitem: "Database in demo-clustera: serving for 14 s, then down for 8 s, then silent for 43 s, then serving for 9 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 7 s, then 500 for 19 s, then 504 for 47 s, then 200 for 41 s."
+        - listitem: "Database in demo-clustera: serving for at least 6 s, then down for 19 s, then silent for 1 min 15 s, then down for 0.3 s, then serving for 13 s."
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 0.2 s, then 200 for 5 s."
-        - listitem: "Database in demo-clustera: serving for 14 s, then down for 0.2 s, then serving for 5 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 1 s, then 200 for 6 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 0.3 s, then serving for 7 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -56,26 +56,22 @@
 #   All pods lost: demo-clustera
 #   Shop
 #   200
-#   500 · 8 s
-#   504 · 26 s
+#   500 · 19 s
+#   504 · 47 s
 #   200
 #   Database
-#   down
-#   silent · 43 s
+#   down · 19 s
+#   silent · 1 min 15 s
 #   serving
 #   0:00
-#   0:15
 #   0:30
-#   0:45
 #   1:00
+#   1:30
 # drawn:
 #   One pod lost: demo-clustera
 #   Shop
-#   200
-#   200
 #   Database
 #   0:00
-#   0:15
 #   0:30
-#   0:45
 #   1:00
+#   1:30

@@ -4,7 +4,7 @@
     - group "The guide's text":
       - heading "Lose one pod" [level=2]
       - paragraph:
-        - timer "Length of the talk": 1:12
+        - timer "Length of the talk": 2:26
         - text: skip this
       - paragraph:
         - text: This time I delete only one pod.
@@ -29,7 +29,7 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. Database: serving. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "Replication between demo-clustera and demo-clusterb: active."
       - group "demo-clustera":
@@ -54,18 +54,18 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 114s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 7m42s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-1 2/2 Running 0 64s":
-            - row "demo-clustera-2 2/2 Running 0 63s":
+            - row "demo-clustera-1 2/2 Running 0 104s":
+            - row "demo-clustera-2 2/2 Running 0 103s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 14 s, then 500 for 8 s, then 504 for 26 s, then 200 for 31 s, then 500 for 0.2 s, then 200 for 2 s."
-        - listitem: "Database in demo-clustera: serving for 13 s, then down for 8 s, then silent for 43 s, then serving for 14 s, then down for 0.2 s, then serving for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for 1 min 17 s, then 500 for 19 s, then 504 for 47 s, then 200 for 49 s, then 500 for 1 s, then 200 for 0.7 s."
+        - listitem: "Database in demo-clustera: serving for 1 min 8 s, then down for 19 s, then silent for 1 min 15 s, then down for 0.3 s, then serving for 20 s, then down for 0.3 s, then serving for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -89,6 +89,7 @@
 #   200 OK
 #   Service
 #   testdb
+#   1 endpoint
 #   Database
 #   serving
 #   2 of 3 pods ready
@@ -115,14 +116,12 @@
 # drawn:
 #   demo-clustera
 #   Shop
-#   200
-#   500
-#   504 · 26 s
+#   500 · 19 s
+#   504 · 47 s
 #   200
 #   Database
-#   serving
-#   down
-#   silent · 43 s
+#   down · 19 s
+#   silent · 1 min 15 s
 #   serving
 #   −2:00
 #   −1:30

@@ -4,7 +4,7 @@
     - group "The guide's text":
       - heading "Break it again, prepared" [level=2]
       - paragraph:
-        - timer "Length of the talk": 1:24
+        - timer "Length of the talk": 2:38
         - text: skip this
       - paragraph:
         - text: Now I set up the failover first, and then I delete all pods again.
@@ -28,7 +28,7 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 200 OK via testdb-federated, served by the database in demo-clusterb. The Service has 2 endpoints. Database: down for 2 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveryReset."
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb-federated, served by the database in demo-clusterb. The Service has 1 endpoint. Database: down for 2 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveryReset."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "Replication between demo-clustera and demo-clusterb: paused."
       - group "demo-clustera":
@@ -53,19 +53,18 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 RecoveryReset Valid 2m5s":
+            - row "demo-clustera 3 7.22.0-28 RecoveryReset Valid 7m54s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Terminating 0 14s":
-            - row "demo-clustera-1 2/2 Terminating 0 75s":
-            - row "demo-clustera-2 2/2 Terminating 0 74s":
+            - row "demo-clustera-1 2/2 Terminating 0 116s":
+            - row "demo-clustera-2 0/2 Terminating 0 115s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 14 s, then 500 for 8 s, then 504 for 26 s, then 200 for 31 s, then 500 for 0.2 s, then 200 for 13 s."
-        - listitem: "Database in demo-clustera: serving for 13 s, then down for 8 s, then silent for 43 s, then serving for 14 s, then down for 0.2 s, then serving for 11 s, then down for 2 s."
+        - listitem: "Shop in demo-clustera: 500 for 19 s, then 504 for 47 s, then 200 for 49 s, then 500 for 1 s, then 200 for 12 s."
+        - listitem: "Database in demo-clustera: down for 19 s, then silent for 1 min 15 s, then down for 0.3 s, then serving for 20 s, then down for 0.3 s, then serving for 12 s, then down for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -90,7 +89,7 @@
 #   via demo-clusterb
 #   Service
 #   testdb-federated
-#   2 endpoints
+#   1 endpoint
 #   Database
 #   down for 2 s
 #   0 of 3 pods
@@ -118,15 +117,13 @@
 # drawn:
 #   demo-clustera
 #   Shop
-#   200
 #   500
-#   504 · 26 s
+#   504 · 47 s
 #   200
 #   200
 #   Database
-#   serving
 #   down
-#   silent · 43 s
+#   silent · 1 min 15 s
 #   serving
 #   serving
 #   −2:00

@@ -4,16 +4,18 @@
     - group "The guide's text":
       - heading "Cut the link" [level=2]
       - paragraph:
-        - timer "Length of the talk": 1:48
+        - timer "Length of the talk": 3:08
         - text: skip this
       - paragraph:
         - strong: The counts drifted apart, and met again.
       - paragraph:
         - text: The link is back, and
         - strong: the databases have merged their counts
-        - text: . Active-Active lost no visit.
+        - text: . Each shop counted its own visits, so the sum lost none. Of two SETs on one key,
+        - strong: only the later one stays
+        - text: .
       - heading "The counts drifted apart, and met again." [level=2]
-      - paragraph: "Replication was cut for 5 s, and no shop had downtime. Visits before the cut: 69. During it: 46 in demo-clustera and 20 in demo-clusterb. After it: 2."
+      - paragraph: "Replication was cut for 5 s, and no shop had downtime. Visits before the cut: 134. During it: 43 in demo-clustera and 19 in demo-clusterb. After it: 1. The shops' own counts add up. Of two SETs on one key, one would be lost."
       - group:
         - button "Back to the takeaways"
         - button "Play it again"
@@ -28,10 +30,10 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: 137 visits in each database
+        - listitem: 197 visits in each database
         - listitem: 0 visits lost
       - list:
-        - listitem: While the link was cut, the counts reached 115 in demo-clustera and 89 in demo-clusterb. At the end, there were 137 in both.
+        - listitem: While the link was cut, the counts reached 177 in demo-clustera and 153 in demo-clusterb. At the end, there were 197 in both.
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -50,8 +52,8 @@
       - option "every 30 s"
 # drawn:
 #   link cut
-#   demo-clustera: 115
-#   demo-clusterb: 89
-#   137 in both
+#   demo-clustera: 177
+#   demo-clusterb: 153
+#   197 in both
 #   0:00
-#   0:08
+#   0:09

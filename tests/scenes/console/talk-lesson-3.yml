@@ -4,7 +4,7 @@
     - group "The guide's text":
       - heading "Cut the link" [level=2]
       - paragraph:
-        - timer "Length of the talk": 1:41
+        - timer "Length of the talk": 3:00
         - text: skip this
       - paragraph:
         - text: Now the databases cannot reach each other.
@@ -27,8 +27,8 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: 75 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: 71 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: 136 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: 135 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
         - listitem: "Replication between demo-clustera and demo-clusterb: link cut."
       - group "demo-clustera":
         - link "Open shop":
@@ -52,19 +52,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 2m22s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 8m16s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 19s":
-            - row "demo-clustera-1 2/2 Running 0 15s":
-            - row "demo-clustera-2 2/2 Running 0 14s":
+            - row "demo-clustera-0 2/2 Running 0 23s":
+            - row "demo-clustera-1 2/2 Running 0 17s":
+            - row "demo-clustera-2 2/2 Running 0 16s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 14 s, then 500 for 8 s, then 504 for 26 s, then 200 for 31 s, then 500 for 0.2 s, then 200 for 30 s."
-        - listitem: "Database in demo-clustera: serving for 13 s, then down for 8 s, then silent for 43 s, then serving for 14 s, then down for 0.2 s, then serving for 11 s, then down for 8 s, then serving for 11 s."
+        - listitem: "Shop in demo-clustera: 504 for 47 s, then 200 for 49 s, then 500 for 1 s, then 200 for 34 s."
+        - listitem: "Database in demo-clustera: silent for 1 min 15 s, then down for 0.3 s, then serving for 20 s, then down for 0.3 s, then serving for 12 s, then down for 10 s, then serving for 13 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -90,7 +90,7 @@
 #   testdb
 #   1 endpoint
 #   Database
-#   75 visits
+#   136 visits
 #   3 of 3 pods ready
 #   quorum
 #   Redis Enterprise cluster (rec)
@@ -103,7 +103,7 @@
 #   testdb
 #   1 endpoint
 #   Database
-#   71 visits
+#   135 visits
 #   3 of 3 pods ready
 #   quorum
 #   Redis Enterprise cluster (rec)
@@ -115,15 +115,11 @@
 # drawn:
 #   demo-clustera
 #   Shop
-#   200
-#   500
-#   504 · 26 s
+#   504 · 47 s
 #   200
 #   200
 #   Database
-#   serving
-#   down
-#   silent · 43 s
+#   silent · 1 min 15 s
 #   serving
 #   serving
 #   down

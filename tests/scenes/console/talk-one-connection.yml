@@ -7,14 +7,18 @@
     - group "The guide's text":
       - heading "Fail over, slide 1 of 3" [level=2]
       - paragraph:
-        - timer "Length of the talk": 0:49
+        - timer "Length of the talk": 1:48
         - text: until 10:00
-      - paragraph: The shop is back, but a simpler client may not be.
       - paragraph:
         - text: A Service chooses an endpoint
         - strong: for each connection, and not for each request
         - text: .
-      - paragraph: Each phone keeps one connection. Compare with your neighbour.
+      - paragraph:
+        - text: This client
+        - strong: never gives up a connection
+        - text: ", like ioredis and node-redis by default. StackExchange.Redis would after 5 s."
+      - paragraph: Each phone has one. Compare with your neighbour.
+      - paragraph: Asking again does not help.
       - heading "A replica brings the shop back." [level=2]
       - paragraph: "The database in demo-clustera is out, but its shop works: Calico's federated Service has the endpoints of both clusters."
       - group:
@@ -31,20 +35,20 @@
     - paragraph: Fail over, slide 1 of 3. A replica brings the shop back.
   - region "Live state":
     - tabpanel "Slide":
-      - heading "The only phone gets a reply." [level=2]
-      - paragraph: The Service chooses a database once for each connection. Unlike the shop, each phone keeps its one connection.
-      - paragraph: 1 reply within 7.9 ms
+      - heading "The only phone gets no reply." [level=2]
+      - paragraph: The Service chooses a database once for each connection. This client never gives up a connection, like ioredis and node-redis by default.
+      - paragraph: "1 phone: no reply in 1 s"
       - paragraph:
         - text: Service
         - code: testdb-federated
       - paragraph:
         - text: Silent database
         - code: demo-clustera
-        - text: 0 hung requests
+        - text: 1 hung request
       - paragraph:
         - text: Serving database
         - code: demo-clusterb
-        - text: 1 reply
+        - text: 0 replies
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]

@@ -7,20 +7,18 @@
     - group "The guide's text":
       - heading "Fail over, slide 3 of 3" [level=2]
       - paragraph:
-        - timer "Length of the talk": 0:55
+        - timer "Length of the talk": 2:00
         - text: until 10:00
       - paragraph:
-        - text: I add
-        - strong: hedging
-        - text: ": after a short silence, the request is sent again, and the first reply wins."
-      - paragraph:
-        - text: Each attempt takes
-        - strong: the next connection
-        - text: . Over the same one, it would only wait again.
+        - text: With
+        - strong: two more options
+        - text: ", a client gives up a silent connection after a second, and opens a new one."
+      - paragraph: The Service chooses again each time.
       - paragraph:
         - text: Everybody gets a reply.
-        - strong: That is how the shop survived.
-      - paragraph: Hedge only what is safe to run twice.
+        - strong: The shop came back the same way.
+      - paragraph:
+        - strong: A failover needs a second copy, and a client that reconnects.
       - heading "A replica brings the shop back." [level=2]
       - paragraph: "The database in demo-clustera is out, but its shop works: Calico's federated Service has the endpoints of both clusters."
       - group:
@@ -37,25 +35,22 @@
     - paragraph: Fail over, slide 3 of 3. A replica brings the shop back.
   - region "Live state":
     - tabpanel "Slide":
-      - heading "With hedging, the only phone gets a reply." [level=2]
-      - text: var delay = TimeSpan.FromMilliseconds(200); var pipeline = new ResiliencePipelineBuilder<RedisValue>() .AddTimeout(TimeSpan.FromSeconds(1))
-      - mark: ".AddHedging(new() { Delay = delay, MaxHedgedAttempts = 3 })"
-      - text: ".Build(); var next = 0; await pipeline.ExecuteAsync(async token => {"
-      - mark: var db = await connections[next++].WaitAsync(token);
-      - text: "return await db.Strings.GetAsync(Key, cancellationToken: token); });"
-      - paragraph: 1 reply within 31 ms
+      - heading "When they reconnect, the only phone gets a reply." [level=2]
+      - paragraph: A client now gives up a connection that does not answer, so the Service chooses again.
+      - mark: options.ConnectTimeout = 1000;
+      - text: options.ReconnectRetryPolicy = new LinearRetry(500);
+      - paragraph: "1 phone: a reply in 2.2 ms"
       - paragraph:
         - text: Service
         - code: testdb-federated
       - paragraph:
         - text: Silent database
         - code: demo-clustera
-        - text: 0 first attempts
+        - text: 0 hung requests
       - paragraph:
         - text: Serving database
         - code: demo-clusterb
         - text: 1 reply
-      - paragraph: The shop's own client hedges too, and so survives a silent database.
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]

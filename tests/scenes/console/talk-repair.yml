@@ -4,7 +4,7 @@
     - group "The guide's text":
       - heading "Repair, act 5 of 6" [level=2]
       - paragraph:
-        - timer "Length of the talk": 1:02
+        - timer "Length of the talk": 2:09
         - text: until 10:45
       - paragraph:
         - text: The operator restores the cluster, but
@@ -54,19 +54,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 103s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 7m26s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 56s":
-            - row "demo-clustera-1 2/2 Running 0 53s":
-            - row "demo-clustera-2 2/2 Running 0 52s":
+            - row "demo-clustera-0 2/2 Running 0 100s":
+            - row "demo-clustera-1 2/2 Running 0 88s":
+            - row "demo-clustera-2 2/2 Running 0 87s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 14 s, then 500 for 8 s, then 504 for 26 s, then 200 for 22 s."
-        - listitem: "Database in demo-clustera: serving for 13 s, then down for 8 s, then silent for 43 s, then serving for 5 s."
+        - listitem: "Shop in demo-clustera: 200 for 1 min 17 s, then 500 for 19 s, then 504 for 47 s, then 200 for 34 s."
+        - listitem: "Database in demo-clustera: serving for 1 min 8 s, then down for 19 s, then silent for 1 min 15 s, then down for 0.3 s, then serving for 6 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -118,13 +118,13 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500
-#   504 · 26 s
+#   500 · 19 s
+#   504 · 47 s
 #   200
 #   Database
 #   serving
-#   down
-#   silent · 43 s
+#   down · 19 s
+#   silent · 1 min 15 s
 #   −2:00
 #   −1:30
 #   −1:00

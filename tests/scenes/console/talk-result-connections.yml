@@ -7,7 +7,7 @@
     - group "The guide's text":
       - heading "Fail over, slide 2 of 3" [level=2]
       - paragraph:
-        - timer "Length of the talk": 0:51
+        - timer "Length of the talk": 1:52
         - text: until 10:00
       - paragraph: "Some got a reply: a connection goes to any of the Service's 2 ready endpoints, and only 1 replied."
       - paragraph:
@@ -19,7 +19,7 @@
         - button "Back one slide": Back
         - button "Next slide"
         - button "Next act"
-      - paragraph: Press forward (→) to show hedging.
+      - paragraph: Press forward (→) to show the clients that reconnect.
       - group: The same with kubectl
       - group: Pause, stop, clock and notes
       - group: Questions that audiences ask

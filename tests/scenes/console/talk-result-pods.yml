@@ -7,12 +7,15 @@
     - group "The guide's text":
       - heading "Watch, slide 1 of 4" [level=2]
       - paragraph:
-        - timer "Length of the talk": 0:21
+        - timer "Length of the talk": 1:04
         - text: until 4:00
-      - paragraph: "The shop timed out: all 3 pods were ready, but the database did not reply."
+      - paragraph: The shop timed out, although all 3 pods were ready. A TCP connect worked, but a PING got no reply, which the readiness probe misses.
       - paragraph:
         - strong: 0 of 1 predicted that.
-      - paragraph: Ready only means that a pod passes its probe. It says nothing about the database in it.
+      - paragraph:
+        - text: Ready only means that a pod passes its probe.
+        - strong: This probe does not ask the database
+        - text: ", and a PING does."
       - heading "The pods are back. The database is not." [level=2]
       - paragraph: "The database in demo-clustera waits for a repair. The Service has an endpoint, but nothing replies: 504."
       - group:
@@ -29,11 +32,14 @@
     - paragraph: Watch, slide 1 of 4. The pods are back. The database is not.
   - region "Live state":
     - tabpanel "Slide":
-      - paragraph: We delete all database pods. Once they are back and ready, the shop…
-      - 'heading "The shop timed out: all 3 pods were ready, but the database did not reply." [level=2]'
+      - heading "The shop timed out, although all 3 pods were ready." [level=2]
+      - list:
+        - listitem: Readiness probe passes on 3 of 3 pods
+        - listitem: TCP connect is accepted
+        - listitem: PING gets no reply, which the probe misses
       - list:
         - listitem: works 1
-        - listitem: is refused 0
+        - listitem: gets connection refused 0
         - listitem: ✓ times out 0
       - paragraph: 0 of 1 predicted that
   - region "The shop's page":

@@ -4,18 +4,18 @@
     - group "The guide's text":
       - heading "Takeaways" [level=2]
       - paragraph:
-        - timer "Length of the talk": 1:08
+        - timer "Length of the talk": 2:19
         - text: until 12:00
       - paragraph:
         - strong: Ready pods are not a working database.
       - paragraph:
-        - strong: Every call needs a timeout.
+        - strong: Every call needs a short timeout.
       - paragraph:
-        - strong: The replica has to exist before the outage.
-      - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5.4 s."
+        - strong: A failover needs a second copy, and a client that reconnects.
+      - paragraph: "A short timeout and a circuit breaker made the error fast: 0.1 ms instead of 5.3 s."
       - paragraph: Your phone has a page to take home. Save it now.
       - heading "The outage is over." [level=2]
-      - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5.4 s."
+      - paragraph: "A short timeout and a circuit breaker made the error fast: 0.1 ms instead of 5.3 s."
       - group:
         - 'button "Next: Lose one pod"'
       - paragraph: Press forward (→) to start Lose one pod.
@@ -51,15 +51,15 @@
       - region "Takeaways":
         - list:
           - listitem: Ready pods are not a working database.
-          - listitem: Every call needs a timeout.
-          - listitem: The replica has to exist before the outage.
+          - listitem: Every call needs a short timeout.
+          - listitem: A failover needs a second copy, and a client that reconnects.
         - list:
-          - listitem: 34 s shop downtime
-          - listitem: 17 requests failed
+          - listitem: 1 min 6 s shop downtime
+          - listitem: 32 requests failed
           - listitem: 0 writes lost
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 14 s, then 500 for 8 s, then 504 for 26 s, then 200 for 26 s."
-        - listitem: "Database in demo-clustera: serving for 14 s, then down for 8 s, then silent for 43 s, then serving for 9 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 7 s, then 500 for 19 s, then 504 for 47 s, then 200 for 41 s."
+        - listitem: "Database in demo-clustera: serving for at least 6 s, then down for 19 s, then silent for 1 min 15 s, then down for 0.3 s, then serving for 13 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -111,18 +111,17 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 8 s
-#   504 · 26 s
+#   500 · 19 s
+#   504 · 47 s
 #   200
 #   Database
-#   down · 8 s
-#   silent · 43 s
+#   down · 19 s
+#   silent · 1 min 15 s
 #   serving
 #   0:00
-#   0:15
 #   0:30
-#   0:45
 #   1:00
+#   1:30
 #   Break
 #   Fail over
 #   Repair

@@ -7,15 +7,15 @@
     - group "The guide's text":
       - heading "Watch, slide 3 of 4" [level=2]
       - paragraph:
-        - timer "Length of the talk": 0:34
+        - timer "Length of the talk": 1:23
         - text: until 6:00
       - paragraph:
-        - text: I add
-        - strong: "one line: a timeout"
-        - text: with Polly. The call only fails sooner.
-      - paragraph: With one Redis, the client's own timeouts are enough. Use Polly when a call may go to a second database, because its timeout limits all attempts together.
+        - text: The library's 5 s were a timeout already. I shorten it with
+        - strong: two options
+        - text: ", and the call only fails sooner."
+      - paragraph: The shop adds Polly's circuit breaker, and does not even try.
       - paragraph:
-        - strong: Every call needs a timeout.
+        - strong: Every call needs a short timeout.
       - heading "The pods are back. The database is not." [level=2]
       - paragraph: "The database in demo-clustera waits for a repair. The Service has an endpoint, but nothing replies: 504."
       - group:
@@ -32,15 +32,14 @@
     - paragraph: Watch, slide 3 of 4. The pods are back. The database is not.
   - region "Live state":
     - tabpanel "Slide":
-      - heading "With a timeout, your phone waits 999 ms for an error." [level=2]
-      - text: var pipeline = new ResiliencePipelineBuilder()
-      - mark: .AddTimeout(TimeSpan.FromSeconds(1))
-      - text: ".Build(); await pipeline.ExecuteAsync(token => db.Strings.GetAsync(Key, cancellationToken: token));"
+      - heading "With a short timeout, your phone waits 444 ms for an error." [level=2]
+      - mark: options.SyncTimeout = options.AsyncTimeout = 400;
+      - text: options.HeartbeatInterval = TimeSpan.FromMilliseconds(100);
       - list:
-        - listitem: library's defaults 5.7 s
-        - listitem: with a timeout 999 ms
-        - listitem: the shop's breaker 0.2 ms
-      - paragraph: The database is silent, so the request fails. It only fails sooner. The shop's circuit breaker knows of the failure, and does not even try.
+        - listitem: library's defaults 5.9 s
+        - listitem: a short timeout 444 ms
+        - listitem: Polly's circuit breaker 0.1 ms
+      - paragraph: The database is silent, so the request fails. It only fails sooner. The shop adds Polly's circuit breaker, and does not even try.
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]

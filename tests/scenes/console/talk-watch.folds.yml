@@ -4,7 +4,7 @@
     - group "The guide's text":
       - heading "Watch, act 3 of 6" [level=2]
       - paragraph:
-        - timer "Length of the talk": 0:16
+        - timer "Length of the talk": 0:50
         - text: until 3:15
       - paragraph: Every pod is green. Only one has the database's proxy, so the Service has one endpoint.
       - paragraph:
@@ -61,9 +61,11 @@
           - text: The lines of all acts
           - paragraph:
             - strong: "Healthy:"
-            - text: Scan the code, and put something in your cart. The shop runs in 2 clusters, each with its own copy of a Redis database. The copies are
+            - text: A silent database
+            - strong: hangs every page that needs it
+            - text: . You will learn how to survive that. Scan the code, and fill your cart. Every page writes to Redis. The shop runs in 2 clusters, each with its own copy of that database. The copies are
             - strong: Active-Active
-            - text: ": each takes writes, and sends them to the others. Every page view writes to that database."
+            - text: ": each takes writes, and sends them to the others."
           - paragraph:
             - strong: "Break:"
             - text: This patch starts a cluster recovery, and the operator deletes every pod.
@@ -97,8 +99,8 @@
           - paragraph:
             - strong: "Reset:"
             - strong: Ready pods are not a working database.
-            - strong: Every call needs a timeout.
-            - strong: The replica has to exist before the outage.
+            - strong: Every call needs a short timeout.
+            - strong: A failover needs a second copy, and a client that reconnects.
             - text: Your phone has a page to take home. Save it now.
       - group:
         - text: Questions that audiences ask
@@ -110,6 +112,11 @@
         - group: Why does a timeout come so fast?
         - group: The federated service has two endpoints, and one is silent. Why do half of the requests not hang?
         - group: Why not fail over from the start?
+        - group: Why not remove the dead endpoint, or mend the probe?
+        - group: Why not send users to the other shop?
+        - group: How did the shop change its address without a restart?
+        - group: How can the shop repeat a write safely?
+        - group: Does this apply to Sentinel or a cloud's Redis?
     - button "Other failures…"
     - group:
       - button "Start over"
@@ -142,19 +149,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 57s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 6m7s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 10s":
-            - row "demo-clustera-1 2/2 Running 0 7s":
-            - row "demo-clustera-2 2/2 Running 0 6s":
+            - row "demo-clustera-0 2/2 Running 0 21s":
+            - row "demo-clustera-1 2/2 Running 0 9s":
+            - row "demo-clustera-2 2/2 Running 0 8s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 14 s, then 500 for 8 s, then 504 for 2 s."
-        - listitem: "Database in demo-clustera: serving for 13 s, then down for 8 s, then silent for 3 s."
+        - listitem: "Shop in demo-clustera: 200 for 1 min 17 s, then 500 for 19 s, then 504 for 2 s."
+        - listitem: "Database in demo-clustera: serving for 1 min 8 s, then down for 19 s, then silent for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -176,7 +183,7 @@
 #   demo-clustera
 #   Shop
 #   504 Timeout
-#   for 3 s
+#   for 2 s
 #   Service
 #   testdb
 #   1 endpoint
@@ -208,13 +215,13 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 8 s
+#   500 · 19 s
 #   Database
 #   serving
-#   down · 8 s
+#   down · 19 s
+#   −2:00
+#   −1:30
 #   −1:00
-#   −0:45
 #   −0:30
-#   −0:15
 #   now
 #   Break

@@ -5,7 +5,7 @@
     - group "The guide's text":
       - heading "Watch, act 3 of 6" [level=2]
       - paragraph:
-        - timer "Length of the talk": 0:16
+        - timer "Length of the talk": 0:50
         - text: until 3:15
       - paragraph: Every pod is green. Only one has the database's proxy, so the Service has one endpoint.
       - paragraph:
@@ -66,7 +66,7 @@
 #   demo-clustera
 #   Shop
 #   504 Timeout
-#   for 3 s
+#   for 2 s
 #   Service
 #   testdb
 #   1 endpoint

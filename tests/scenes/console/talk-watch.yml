@@ -4,7 +4,7 @@
     - group "The guide's text":
       - heading "Watch, act 3 of 6" [level=2]
       - paragraph:
-        - timer "Length of the talk": 0:16
+        - timer "Length of the talk": 0:50
         - text: until 3:15
       - paragraph: Every pod is green. Only one has the database's proxy, so the Service has one endpoint.
       - paragraph:
@@ -55,19 +55,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 57s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 6m7s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 10s":
-            - row "demo-clustera-1 2/2 Running 0 7s":
-            - row "demo-clustera-2 2/2 Running 0 6s":
+            - row "demo-clustera-0 2/2 Running 0 21s":
+            - row "demo-clustera-1 2/2 Running 0 9s":
+            - row "demo-clustera-2 2/2 Running 0 8s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for 14 s, then 500 for 8 s, then 504 for 2 s."
-        - listitem: "Database in demo-clustera: serving for 13 s, then down for 8 s, then silent for 3 s."
+        - listitem: "Shop in demo-clustera: 200 for 1 min 17 s, then 500 for 19 s, then 504 for 2 s."
+        - listitem: "Database in demo-clustera: serving for 1 min 8 s, then down for 19 s, then silent for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -89,7 +89,7 @@
 #   demo-clustera
 #   Shop
 #   504 Timeout
-#   for 3 s
+#   for 2 s
 #   Service
 #   testdb
 #   1 endpoint
@@ -121,13 +121,13 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 8 s
+#   500 · 19 s
 #   Database
 #   serving
-#   down · 8 s
+#   down · 19 s
+#   −2:00
+#   −1:30
 #   −1:00
-#   −0:45
 #   −0:30
-#   −0:15
 #   now
 #   Break

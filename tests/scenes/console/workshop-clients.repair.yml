@@ -65,16 +65,16 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 44s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 77s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 27s":
-            - row "demo-clustera-1 2/2 Running 0 26s":
-            - row "demo-clustera-2 2/2 Running 0 25s":
+            - row "demo-clustera-0 2/2 Running 0 46s":
+            - row "demo-clustera-1 2/2 Running 0 44s":
+            - row "demo-clustera-2 2/2 Running 0 43s":
       - heading "testdb-federated endpoints" [level=3]
       - list:
         - listitem:
@@ -86,8 +86,8 @@
           - code: 10.244.1.2
           - text: Serving
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 16 s, then 500 for 6 s, then 504 for 19 s, then 200 for 2 s."
-        - listitem: "Database in demo-clustera: serving for at least 16 s, then down for 6 s, then silent for 21 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 29 s, then 500 for 7 s, then 504 for 36 s, then 200 for 3 s."
+        - listitem: "Database in demo-clustera: serving for at least 29 s, then down for 7 s, then silent for 39 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -133,15 +133,14 @@
 #   Shop
 #   200
 #   500
-#   504 · 19 s
+#   504 · 36 s
 #   Database
 #   serving
-#   down
-#   silent · 21 s
+#   silent · 39 s
+#   −2:00
+#   −1:30
 #   −1:00
-#   −0:45
 #   −0:30
-#   −0:15
 #   now
 #   Break
 #   Fail over

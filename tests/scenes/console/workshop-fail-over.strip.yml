@@ -32,7 +32,7 @@
           - button "Second drill"
       - heading "Bring the shop back with the other cluster's copy." [level=2]
       - paragraph: testdb-federated gets the endpoints of all Services with the label federation=yes, in both clusters. The ConfigMap demoapp-route tells the shop to use it.
-      - paragraph: "The shop timed out: all 3 pods were ready, but the database did not reply."
+      - paragraph: The shop timed out, although all 3 pods were ready. A TCP connect worked, but a PING got no reply, which the readiness probe misses.
       - code: kubectl exec demo-clustera-0 -- rladmin status databases
       - button "Copy the command that asks the database": Copy
       - status

@@ -37,14 +37,14 @@
       - status
     - list "Your results":
       - listitem:
-        - 'link "Your outage: 0:25 of downtime"':
-          - /url: /report/20270109-060822-demo-clustera
+        - 'link "Your outage: 0:43 of downtime"':
+          - /url: /report/20270110-135453-demo-clustera
       - listitem:
         - link "Takeaways to keep":
           - /url: /takeaways
       - listitem:
         - 'link "A busy day: given up after 0:00"':
-          - /url: /drill?debrief=9def9af1cd78
+          - /url: /drill?debrief=bbfa53a9c997
     - button "Connect kubectl"
     - group:
       - button "Start over"
@@ -66,8 +66,8 @@
           - text: Shop
         - group
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 16 s, then 500 for 6 s, then 504 for 19 s, then 200 for 21 s."
-        - listitem: "Database in demo-clustera: serving for at least 16 s, then down for 6 s, then silent for 28 s, then down for 0.1 s, then serving for 12 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 29 s, then 500 for 7 s, then 504 for 36 s, then 200 for 25 s, then 500 for 1 s, then 200 for 5 s."
+        - listitem: "Database in demo-clustera: serving for at least 29 s, then down for 7 s, then silent for 50 s, then down for 0.6 s, then serving for 10 s, then down for 2 s, then serving for 4 s."
 # drawn:
 #   A
 #   demo-clustera
@@ -104,12 +104,11 @@
 #   Shop
 #   200
 #   500
-#   504 · 19 s
+#   504 · 36 s
 #   200
 #   Database
 #   serving
-#   silent · 28 s
-#   serving
+#   silent · 50 s
 #   −2:00
 #   −1:30
 #   −1:00

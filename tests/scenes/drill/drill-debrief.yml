@@ -9,11 +9,11 @@
       - /url: /admin
   - timer "Time"
 - main:
-  - heading "Repaired in 6 s, with 3 hints" [level=2]
+  - heading "Repaired in 20 s, with 3 hints" [level=2]
   - paragraph: "Drill 1: The morning after."
   - heading "Outcome" [level=3]
   - paragraph: No damage was seen.
-  - paragraph: All 45 acknowledged test writes were kept.
+  - paragraph: All 21 acknowledged test writes were kept.
   - heading "Cause" [level=3]
   - paragraph: Someone ran a cluster recovery in demo-clustera, which rebuilds the nodes but not the databases. testdb accepted connections and waited for rladmin.
   - heading "In production" [level=3]
@@ -24,14 +24,14 @@
   - status
   - heading "What happened" [level=3]
   - list:
-    - listitem: "0:00 demo-clustera: the database does not answer"
-    - listitem: "0:00 demo-clustera: the shop fails"
-    - listitem: 0:00 took hint 1
-    - listitem: 0:00 took hint 2
-    - listitem: 0:00 took hint 3
-    - listitem: "0:06 demo-clustera: ran rladmin recover all in pod/demo-clustera-0"
-    - listitem: "0:06 demo-clustera: the database answers"
-    - listitem: "0:06 demo-clustera: the shop works"
+    - listitem: "0:01 demo-clustera: the database does not answer"
+    - listitem: "0:01 demo-clustera: the shop fails"
+    - listitem: 0:03 took hint 1
+    - listitem: 0:03 took hint 2
+    - listitem: 0:07 took hint 3
+    - listitem: "0:13 demo-clustera: ran rladmin recover all in pod/demo-clustera-0"
+    - listitem: "0:20 demo-clustera: the database answers"
+    - listitem: "0:20 demo-clustera: the shop works"
   - heading "Findings" [level=3]
   - list:
     - listitem: "Owls: right. demo-clustera, Nobody ran rladmin."
@@ -52,5 +52,5 @@
   - heading "Debriefs" [level=2]
   - list:
     - listitem:
-      - 'link "The morning after: repaired in 0:06"':
-        - /url: /drill?debrief=ee858fe2a6d9
+      - 'link "The morning after: repaired in 0:20"':
+        - /url: /drill?debrief=1c644505d4c1

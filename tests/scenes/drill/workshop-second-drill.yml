@@ -9,22 +9,22 @@
       - /url: /admin
   - timer "Time"
 - main:
-  - heading "Given up after 0.4 s, without hints" [level=2]
+  - heading "Given up after 0.6 s, without hints" [level=2]
   - paragraph: "Drill 6: A busy day."
   - heading "Outcome" [level=3]
   - paragraph: No damage was seen.
-  - paragraph: All 4 acknowledged test writes were kept.
+  - paragraph: All 5 acknowledged test writes were kept.
   - heading "Cause" [level=3]
-  - paragraph: "The memory limit of testdb in demo-clusterb was lowered to 1MB, less than its data (scaled down for the lab: a real limit is at least 100MB). It evicts no keys, so it answered reads and rejected every write."
+  - paragraph: "The memory limit of testdb in demo-clustera was lowered to 1MB, less than its data (scaled down for the lab: a real limit is at least 100MB). It evicts no keys, so it answered reads and rejected every write."
   - heading "In production" [level=3]
   - paragraph: PING passes on a full database. Probe with a write, alert at 80% of the limit, and give all clusters the same limit.
   - heading "Shortest fix" [level=3]
-  - code: "kubectl --context demo-clusterb -n redis patch redb testdb --type merge --patch 'spec: {memorySize: 256MB}'"
+  - code: "kubectl --context demo-clustera -n redis patch redb testdb --type merge --patch 'spec: {memorySize: 256MB}'"
   - button "Copy the command": Copy
   - status
   - heading "What happened" [level=3]
   - list:
-    - listitem: "0:00 demo-clusterb: the shop fails"
+    - listitem: "0:00 demo-clustera: the shop fails"
   - heading "Next drill" [level=2]
   - text: Drill
   - combobox "Drill":
@@ -42,4 +42,4 @@
   - list:
     - listitem:
       - 'link "A busy day: given up after 0:00"':
-        - /url: /drill?debrief=9def9af1cd78
+        - /url: /drill?debrief=bbfa53a9c997

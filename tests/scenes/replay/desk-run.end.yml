@@ -4,20 +4,20 @@
   - heading "Three things to take home" [level=1]
   - paragraph
   - paragraph: REPLAY Takeaways
-  - status: 1:04 of 1:04
+  - status: 2:38 of 2:38
 - main:
   - list:
     - listitem: Ready pods are not a working database.
-    - listitem: Every call needs a timeout.
-    - listitem: The replica has to exist before the outage.
+    - listitem: Every call needs a short timeout.
+    - listitem: A failover needs a second copy, and a client that reconnects.
   - list:
-    - listitem: 39 s shop downtime in demo-clustera
-    - listitem: 21 of 34 requests failed
+    - listitem: 1 min 29 s shop downtime in demo-clustera
+    - listitem: 40 of 71 requests failed
     - listitem: 0 writes lost
 - region "Playback":
   - button "Play again"
   - text: Seconds from the break
-  - slider "Seconds from the break": "65.116"
+  - slider "Seconds from the break": "158.335"
   - text: Speed
   - combobox "Speed":
     - option "1×"
@@ -30,7 +30,7 @@
   - paragraph: LAB · … UTC · break in demo-clustera, by presenter
   - navigation "Pages":
     - link "Report":
-      - /url: /report/20270109-060948-demo-clustera
+      - /url: /report/20270110-135711-demo-clustera
   - region "Charts for demo-clustera":
     - heading "demo-clustera" [level=3]:
       - code: demo-clustera
@@ -41,210 +41,210 @@
   - heading "What has happened so far" [level=3]
   - list "What has happened so far":
     - listitem:
-      - time: 06:10:53
+      - time: 13:59:49
       - code: demo-clustera
       - text: Repaired demo-clustera, by presenter
     - listitem:
-      - time: 06:10:52
+      - time: 13:59:48
       - code: demo-clusterb
       - text: "testdb-federated: demo-clustera/demo-clustera-0 Serving, demo-clusterb-0 Serving"
     - listitem:
-      - time: 06:10:52
+      - time: 13:59:48
       - code: demo-clustera
       - text: "testdb-federated: demo-clustera-0 Serving, demo-clusterb/demo-clusterb-0 Serving"
     - listitem:
-      - time: 06:10:52
+      - time: 13:59:48
       - code: demo-clustera
       - text: testdb Serving
     - listitem:
-      - time: 06:10:52
+      - time: 13:59:47
       - code: demo-clusterb
       - text: "testdb-federated: demo-clustera/demo-clustera-0 Down, demo-clusterb-0 Serving"
     - listitem:
-      - time: 06:10:52
+      - time: 13:59:47
       - code: demo-clustera
       - text: "testdb-federated: demo-clustera-0 Down, demo-clusterb/demo-clusterb-0 Serving"
     - listitem:
-      - time: 06:10:52
+      - time: 13:59:47
       - code: demo-clustera
       - text: testdb Down
     - listitem:
-      - time: 06:10:52
+      - time: 13:59:44
       - code: demo-clustera
       - text: Repairing demo-clustera, by presenter
     - listitem:
-      - time: 06:10:29
+      - time: 13:58:41
       - code: demo-clustera
       - text: attendees see the shop again, via testdb-federated
     - listitem:
-      - time: 06:10:28
+      - time: 13:58:41
       - code
       - text: Set up the failover between demo-clustera and demo-clusterb, by presenter
     - listitem:
-      - time: 06:10:28
+      - time: 13:58:41
       - code: demo-clustera
       - text: shop routed via testdb-federated
     - listitem:
-      - time: 06:10:28
-      - code: demo-clustera
-      - text: "testdb-federated: demo-clustera-0 Silent, demo-clusterb/demo-clusterb-0 Serving"
-    - listitem:
-      - time: 06:10:28
+      - time: 13:58:39
       - code: demo-clusterb
       - text: "testdb-federated: demo-clustera/demo-clustera-0 Silent, demo-clusterb-0 Serving"
     - listitem:
-      - time: 06:10:28
+      - time: 13:58:39
+      - code: demo-clustera
+      - text: "testdb-federated: demo-clustera-0 Silent, demo-clusterb/demo-clusterb-0 Serving"
+    - listitem:
+      - time: 13:58:38
       - code
       - text: Setting up the failover between demo-clustera and demo-clusterb, by presenter
     - listitem:
-      - time: 06:09:59
+      - time: 13:57:33
       - code: demo-clustera
       - text: attendees get 504 via testdb
     - listitem:
-      - time: 06:09:58
+      - time: 13:57:33
       - code: demo-clustera
       - text: testdb Silent
     - listitem:
-      - time: 06:09:56
+      - time: 13:57:30
       - code: demo-clustera
       - text: Finished breaking demo-clustera, by presenter
     - listitem:
-      - time: 06:09:56
+      - time: 13:57:30
       - code: demo-clustera
       - text: Redis cluster Running
     - listitem:
-      - time: 06:09:56
+      - time: 13:57:30
       - code: demo-clustera
       - text: spec.clusterRecovery cleared
     - listitem:
-      - time: 06:09:56
+      - time: 13:57:30
       - code: demo-clustera
       - text: demo-clustera-2 2/2 Running
     - listitem:
-      - time: 06:09:55
+      - time: 13:57:30
       - code: demo-clustera
       - text: demo-clustera-2 1/2 Running
     - listitem:
-      - time: 06:09:55
+      - time: 13:57:30
       - code: demo-clustera
       - text: demo-clustera-2 0/2 Running
     - listitem:
-      - time: 06:09:55
+      - time: 13:57:30
       - code: demo-clustera
       - text: demo-clustera-2 0/2 ContainerCreating
     - listitem:
-      - time: 06:09:55
+      - time: 13:57:29
       - code: demo-clustera
       - text: demo-clustera-2 0/2 Pending
     - listitem:
-      - time: 06:09:55
+      - time: 13:57:29
       - code: demo-clustera
       - text: demo-clustera-1 2/2 Running
     - listitem:
-      - time: 06:09:55
+      - time: 13:57:29
       - code: demo-clustera
       - text: demo-clustera-1 1/2 Running
     - listitem:
-      - time: 06:09:55
+      - time: 13:57:29
       - code: demo-clustera
       - text: demo-clustera-1 0/2 Running
     - listitem:
-      - time: 06:09:55
+      - time: 13:57:29
       - code: demo-clustera
       - text: endpoints 10.244.0.8:11069
     - listitem:
-      - time: 06:09:55
+      - time: 13:57:29
       - code: demo-clustera
       - text: demo-clustera-1 0/2 ContainerCreating
     - listitem:
-      - time: 06:09:54
+      - time: 13:57:29
       - code: demo-clustera
       - text: demo-clustera-1 0/2 Pending
     - listitem:
-      - time: 06:09:54
+      - time: 13:57:28
       - code: demo-clustera
       - text: Redis cluster Initializing
     - listitem:
-      - time: 06:09:54
+      - time: 13:57:28
       - code: demo-clustera
       - text: demo-clustera-0 2/2 Running
     - listitem:
-      - time: 06:09:54
+      - time: 13:57:28
       - code: demo-clustera
       - text: demo-clustera-0 1/2 Running
     - listitem:
-      - time: 06:09:54
+      - time: 13:57:28
       - code: demo-clustera
       - text: demo-clustera-0 0/2 Running
     - listitem:
-      - time: 06:09:54
+      - time: 13:57:28
       - code: demo-clustera
       - text: demo-clustera-0 0/2 ContainerCreating
     - listitem:
-      - time: 06:09:49
-      - code: demo-clustera
-      - text: attendees get 500 via testdb
-    - listitem:
-      - time: 06:09:49
+      - time: 13:57:13
       - code: demo-clustera
       - text: demo-clustera-0 0/2 Pending
     - listitem:
-      - time: 06:09:49
+      - time: 13:57:13
       - code: demo-clustera
       - text: Redis cluster RecoveringFirstPod
     - listitem:
-      - time: 06:09:49
-      - code: demo-clustera
-      - text: demo-clustera-1 deleted
-    - listitem:
-      - time: 06:09:49
+      - time: 13:57:13
       - code: demo-clustera
       - text: demo-clustera-0 deleted
     - listitem:
-      - time: 06:09:49
-      - code: demo-clustera
-      - text: demo-clustera-1 0/2 Terminating
-    - listitem:
-      - time: 06:09:49
+      - time: 13:57:13
       - code: demo-clustera
       - text: demo-clustera-2 deleted
     - listitem:
-      - time: 06:09:49
-      - code: demo-clustera
-      - text: demo-clustera-2 0/2 Terminating
-    - listitem:
-      - time: 06:09:49
+      - time: 13:57:13
       - code: demo-clustera
       - text: demo-clustera-0 0/2 Terminating
     - listitem:
-      - time: 06:09:49
+      - time: 13:57:13
+      - code: demo-clustera
+      - text: demo-clustera-1 deleted
+    - listitem:
+      - time: 13:57:12
+      - code: demo-clustera
+      - text: demo-clustera-2 0/2 Terminating
+    - listitem:
+      - time: 13:57:12
+      - code: demo-clustera
+      - text: demo-clustera-1 0/2 Terminating
+    - listitem:
+      - time: 13:57:12
       - code: demo-clustera
       - text: endpoints <none>
     - listitem:
-      - time: 06:09:48
+      - time: 13:57:12
       - code: demo-clustera
-      - text: demo-clustera-1 2/2 Terminating
+      - text: attendees get 500 via testdb
     - listitem:
-      - time: 06:09:48
-      - code: demo-clustera
-      - text: demo-clustera-2 2/2 Terminating
-    - listitem:
-      - time: 06:09:48
+      - time: 13:57:12
       - code: demo-clustera
       - text: testdb Down
     - listitem:
-      - time: 06:09:48
+      - time: 13:57:12
       - code: demo-clustera
       - text: demo-clustera-0 2/2 Terminating
     - listitem:
-      - time: 06:09:48
+      - time: 13:57:12
+      - code: demo-clustera
+      - text: demo-clustera-2 2/2 Terminating
+    - listitem:
+      - time: 13:57:11
+      - code: demo-clustera
+      - text: demo-clustera-1 2/2 Terminating
+    - listitem:
+      - time: 13:57:11
       - code: demo-clustera
       - text: Redis cluster RecoveryReset
     - listitem:
-      - time: 06:09:48
+      - time: 13:57:11
       - code: demo-clustera
       - text: spec.clusterRecovery set to true
     - listitem:
-      - time: 06:09:48
+      - time: 13:57:11
       - code: demo-clustera
       - text: Breaking demo-clustera, by presenter

@@ -8,8 +8,8 @@
 - main:
   - list:
     - listitem: Ready pods are not a working database.
-    - listitem: Every call needs a timeout.
-    - listitem: The replica has to exist before the outage.
+    - listitem: Every call needs a short timeout.
+    - listitem: A failover needs a second copy, and a client that reconnects.
   - list:
     - listitem: 47 s shop downtime in demo-clustera
     - listitem: 549 of 859 requests failed

@@ -8,11 +8,11 @@
   - list:
     - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-    - listitem: "Replication between demo-clustera and demo-clusterb: lag 2 ms."
+    - listitem: "Replication between demo-clustera and demo-clusterb: lag 3 ms."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for 6 s."
-    - listitem: "Database in demo-clustera: serving for 6 s."
+    - listitem: "Shop in demo-clustera: 200 for 32 s."
+    - listitem: "Database in demo-clustera: serving for 23 s."
   - paragraph: 1 attendee sees the shop
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
@@ -49,14 +49,15 @@
 #   Active-
 #   Active
 #   replication
-#   lag 2 ms
+#   lag 3 ms
 # drawn:
 #   demo-clustera
 #   Shop
 #   200
 #   Database
+#   serving
+#   −2:00
+#   −1:30
 #   −1:00
-#   −0:45
 #   −0:30
-#   −0:15
 #   now

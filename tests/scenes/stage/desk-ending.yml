@@ -12,7 +12,7 @@
 - region "Apps connected to the database":
   - paragraph: Applications demo-clustera
   - list:
-    - listitem: orders-service hung 48 s
+    - listitem: orders-service hung 5.3 s
     - listitem: this shop via testdb-federated
 - region "History and attendees":
   - figure "The act's command":

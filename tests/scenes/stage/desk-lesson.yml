@@ -5,18 +5,18 @@
   - status
 - main:
   - list:
-    - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 2 s. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 3 s. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "Replication between demo-clustera and demo-clusterb: paused."
 - region "Apps connected to the database":
   - paragraph: Applications demo-clustera
   - list:
-    - listitem: orders-service recovered in 2.5 s
-    - listitem: this shop recovered in 0.3 s
+    - listitem: orders-service recovered in 2.3 s
+    - listitem: this shop recovered in 0.1 s
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for at least 7 s, then 500 for 9 s, then 504 for 30 s, then 200 for 42 s, then 500 for 0.0 s, then 200 for 2 s."
-    - listitem: "Database in demo-clustera: serving for at least 7 s, then down for 10 s, then silent for 54 s, then down for 0.1 s, then serving for 17 s, then down for 0.4 s, then serving for 1 s."
+    - listitem: "Shop in demo-clustera: 200 for 1 min 59 s, then 500 for 1 s, then 200 for 1 s."
+    - listitem: "Database in demo-clustera: silent for 2 min 14 s, then down for 0.7 s, then serving for 52 s, then down for 2 s, then serving for 1 s."
   - paragraph: 1 attendee sees the shop
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
@@ -28,12 +28,12 @@
 #   demo-clustera
 #   Shop
 #   500 Error
-#   for 2 s
+#   for 3 s
 #   Service
 #   testdb
 #   no endpoint
 #   Database
-#   down for 2 s
+#   down for 3 s
 #   2 of 3 Redis pods ready
 #   quorum
 #   Redis Enterprise cluster (rec)
@@ -59,10 +59,10 @@
 # drawn:
 #   demo-clustera
 #   Shop
-#   504 · 30 s
 #   200
 #   Database
-#   silent · 54 s
+#   silent · 2 min 14 s
+#   serving
 #   −2:00
 #   −1:00
 #   now

@@ -16,8 +16,8 @@
     - listitem: this shop no database
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for at least 7 s, then 500 for 9 s, then 504 for 4 s."
-    - listitem: "Database in demo-clustera: serving for at least 7 s, then down for 10 s, then silent for 3 s."
+    - listitem: "Shop in demo-clustera: 200 for at least 15 s, then 500 for 21 s, then 504 for 3 s."
+    - listitem: "Database in demo-clustera: serving for at least 15 s, then down for 21 s, then silent for 2 s."
   - paragraph: 1 attendee sees 504
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
@@ -29,7 +29,7 @@
 #   demo-clustera
 #   Shop
 #   504 Timeout
-#   for 3 s
+#   for 2 s
 #   Service
 #   testdb
 #   1 endpoint
@@ -61,9 +61,10 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500
+#   500 · 21 s
 #   Database
-#   down
+#   serving
+#   down · 21 s
 #   −1:00
 #   −0:30
 #   now

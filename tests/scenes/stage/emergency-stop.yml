@@ -13,8 +13,8 @@
     - listitem: "Replication between demo-clustera and demo-clusterb: lag 1 ms."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for at least 7 s."
-    - listitem: "Database in demo-clustera: serving for at least 7 s."
+    - listitem: "Shop in demo-clustera: 200 for at least 13 s."
+    - listitem: "Database in demo-clustera: serving for at least 13 s."
   - paragraph: No attendees yet
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":

@@ -9,13 +9,18 @@
     - listitem: "demo-clustera: the shop returns 200 OK via testdb-federated, served by the database in demo-clustera and demo-clusterb. The Service has 2 endpoints. Database: repaired, serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "Replication between demo-clustera and demo-clusterb: resynced."
+- region "Apps connected to the database":
+  - paragraph: Applications demo-clusterb
+  - list:
+    - listitem: 127.0.0.1 not connected
+    - listitem: this shop 49 commands/s
 - region "History and attendees":
   - figure "The act's command":
     - text: $ kubectl exec demo-clustera-0 -- \
     - mark: rladmin recover db testdb only_configuration
     - text: "# The data comes from demo-clusterb."
   - paragraph: No attendees yet
-  - 'figure "Phones cannot reach this address: 127.0.0.1 :39507 Restart with --room"'
+  - 'figure "Phones cannot reach this address: 127.0.0.1 :46791 Restart with --room"'
 # drawn:
 #   A
 #   demo-clustera

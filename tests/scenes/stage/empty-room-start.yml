@@ -8,16 +8,16 @@
   - list:
     - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-    - listitem: "Replication between demo-clustera and demo-clusterb: lag 1 ms."
+    - listitem: "Replication between demo-clustera and demo-clusterb: lag 54 ms."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for at least 4 s."
-    - listitem: "Database in demo-clustera: serving for at least 4 s."
+    - listitem: "Shop in demo-clustera: 200 for at least 1 min 10 s."
+    - listitem: "Database in demo-clustera: serving for at least 1 min 10 s."
   - paragraph: No attendees yet
-  - 'figure "Phones cannot reach this address: 127.0.0.1 :39507 Restart with --room"':
+  - 'figure "Phones cannot reach this address: 127.0.0.1 :46791 Restart with --room"':
     - strong:
       - text: "Phones cannot reach this address:"
-      - code: 127.0.0.1 :39507
+      - code: 127.0.0.1 :46791
     - paragraph: Restart with
     - list:
       - listitem:
@@ -52,11 +52,13 @@
 #   Active-
 #   Active
 #   replication
-#   lag 1 ms
+#   lag 54 ms
 # drawn:
 #   demo-clustera
 #   Shop
+#   200
 #   Database
+#   serving
+#   −2:00
 #   −1:00
-#   −0:30
 #   now

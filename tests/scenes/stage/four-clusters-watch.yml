@@ -12,13 +12,13 @@
     - listitem: "demo-clusterd: the shop returns 200 OK via testdb, served by the database in demo-clusterd. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for at least 13 s, then 500 for 5 s, then 504 for 3 s."
-    - listitem: "Database in demo-clustera: serving for at least 13 s, then down for 5 s, then silent for 3 s."
+    - listitem: "Shop in demo-clustera: 200 for at least 43 s, then 500 for 9 s, then 504 for 5 s."
+    - listitem: "Database in demo-clustera: serving for at least 43 s, then down for 9 s, then silent for 5 s."
   - paragraph: No attendees yet
-  - 'figure "Phones cannot reach this address: 127.0.0.1 :38911 Restart with --room"':
+  - 'figure "Phones cannot reach this address: 127.0.0.1 :39445 Restart with --room"':
     - strong:
       - text: "Phones cannot reach this address:"
-      - code: 127.0.0.1 :38911
+      - code: 127.0.0.1 :39445
     - paragraph: Restart with
     - list:
       - listitem:
@@ -59,8 +59,10 @@
 #   demo-clustera
 #   Shop
 #   200
+#   500
 #   Database
 #   serving
+#   down
 #   −1:00
 #   −0:30
 #   now

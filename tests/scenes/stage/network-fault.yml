@@ -11,12 +11,12 @@
 - region "Apps connected to the database":
   - paragraph: Applications demo-clustera
   - list:
-    - listitem: orders-service recovered in 2.5 s
-    - listitem: this shop recovered in 0.3 s
+    - listitem: orders-service not connected
+    - listitem: this shop recovered in 0.1 s
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for at least 7 s, then 500 for 9 s, then 504 for 30 s, then 200 for 42 s, then 500 for 0.0 s, then 200 for 14 s, then 504 for 6 s."
-    - listitem: "Database in demo-clustera: serving for at least 7 s, then down for 10 s, then silent for 54 s, then down for 0.1 s, then serving for 17 s, then down for 0.4 s, then serving for 16 s, then silent for 4 s."
+    - listitem: "Shop in demo-clustera: 200 for 1 min 59 s, then 500 for 2 s, then 200 for 41 s, then 504 for 4 s."
+    - listitem: "Database in demo-clustera: silent for 2 min 14 s, then down for 0.7 s, then serving for 52 s, then down for 2 s, then serving for 40 s, then silent for 4 s."
   - paragraph: 1 attendee sees 504
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
@@ -59,11 +59,12 @@
 # drawn:
 #   demo-clustera
 #   Shop
-#   504 · 30 s
 #   200
 #   200
 #   Database
-#   silent · 54 s
+#   silent
+#   serving
+#   serving
 #   −2:00
 #   −1:00
 #   now

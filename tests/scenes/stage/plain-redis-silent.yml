@@ -8,13 +8,13 @@
     - listitem: "my-redis: the shop returns 504 Timeout via Redis client. Database: silent for 4 s."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in my-redis: 200 for at least 6 s, then 504 for 4 s."
-    - listitem: "Database in my-redis: serving for at least 6 s, then silent for 4 s."
+    - listitem: "Shop in my-redis: 200 for at least 11 s, then 504 for 4 s."
+    - listitem: "Database in my-redis: serving for at least 11 s, then silent for 4 s."
   - paragraph: No attendees yet
-  - 'figure "Phones cannot reach this address: 127.0.0.1 :37107 Restart with --room"':
+  - 'figure "Phones cannot reach this address: 127.0.0.1 :45291 Restart with --room"':
     - strong:
       - text: "Phones cannot reach this address:"
-      - code: 127.0.0.1 :37107
+      - code: 127.0.0.1 :45291
     - paragraph: Restart with
     - list:
       - listitem:
@@ -32,7 +32,9 @@
 # drawn:
 #   my-redis
 #   Shop
+#   200
 #   Database
+#   serving
 #   −1:00
 #   −0:30
 #   now

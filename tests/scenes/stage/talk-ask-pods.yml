@@ -1,9 +1,9 @@
 - main:
   - paragraph: Predict, on your phone
-  - heading "We delete all database pods. Once they are back and ready, the shop…" [level=1]
+  - heading "A cluster recovery replaces all database pods. Once they are ready, the shop…" [level=1]
   - list:
     - listitem: works
-    - listitem: is refused
+    - listitem: gets connection refused
     - listitem: times out
   - paragraph: 1 has answered
 - region "History and attendees":

@@ -6,7 +6,7 @@
   - status
 - main:
   - list:
-    - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 2 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveringFirstPod."
+    - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 3 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveryReset."
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "Replication between demo-clustera and demo-clusterb: paused."
 - region "History and attendees":
@@ -14,7 +14,7 @@
     - text: "$ kubectl patch rec demo-clustera --type merge \\ --patch '{\"spec\":{"
     - mark: "\"clusterRecovery\":true"
     - text: "}}' $ kubectl get rec NAME STATE demo-clustera"
-    - mark: RecoveringFirstPod
+    - mark: RecoveryReset
   - paragraph: 1 attendee sees 500
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
@@ -24,16 +24,16 @@
 #   demo-clustera
 #   Shop
 #   500 Error
-#   for 2 s
+#   for 3 s
 #   Service
 #   testdb
 #   no endpoint
 #   Database
-#   down for 2 s
+#   down for 3 s
 #   0 of 3 Redis pods ready
 #   no quorum (needs 2)
-#   Cluster starts one pod
-#   RecoveringFirstPod
+#   The cluster deletes its pods
+#   RecoveryReset
 #   B
 #   demo-clusterb
 #   Shop

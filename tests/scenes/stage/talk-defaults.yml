@@ -1,7 +1,7 @@
 - main:
-  - heading "With the defaults, your phone waits 5.7 s for an error." [level=1]
+  - heading "With the defaults, your phone waits 5.6 s for an error." [level=1]
   - paragraph: Each phone reads from the database, through StackExchange.Redis with its default settings.
   - mark: await db.Strings.GetAsync(Key);
   - list:
-    - listitem: library's defaults 5.7 s
+    - listitem: library's defaults 5.6 s
   - paragraph: The database is silent, so the request fails. A page that made this call would hang just as long.

@@ -5,14 +5,14 @@
   - status
 - main:
   - list:
-    - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. Database: serving. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "Replication between demo-clustera and demo-clusterb: active."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for 14 s, then 500 for 8 s, then 504 for 26 s, then 200 for 31 s, then 500 for 0.2 s, then 200 for 2 s."
-    - listitem: "Database in demo-clustera: serving for 13 s, then down for 8 s, then silent for 43 s, then serving for 14 s, then down for 0.2 s, then serving for 2 s."
-  - paragraph: 1 has not refreshed
+    - listitem: "Shop in demo-clustera: 200 for 1 min 17 s, then 500 for 19 s, then 504 for 47 s, then 200 for 49 s, then 500 for 1 s, then 200 for 0.7 s."
+    - listitem: "Database in demo-clustera: serving for 1 min 8 s, then down for 19 s, then silent for 1 min 15 s, then down for 0.3 s, then serving for 20 s, then down for 0.3 s, then serving for 2 s."
+  - paragraph: 1 attendee sees the shop
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
       - img "QR code of the shop's address"
@@ -25,6 +25,7 @@
 #   200 OK
 #   Service
 #   testdb
+#   1 endpoint
 #   Database
 #   serving
 #   2 of 3 Redis pods ready
@@ -51,11 +52,12 @@
 # drawn:
 #   demo-clustera
 #   Shop
-#   200
-#   504
+#   500
+#   504 · 47 s
 #   200
 #   Database
-#   silent · 43 s
+#   down
+#   silent · 1 min 15 s
 #   −2:00
 #   −1:00
 #   now

@@ -10,8 +10,8 @@
     - listitem: "Replication between demo-clustera and demo-clusterb: paused."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for 14 s, then 500 for 8 s, then 504 for 26 s, then 200 for 31 s, then 500 for 0.2 s, then 200 for 13 s."
-    - listitem: "Database in demo-clustera: serving for 13 s, then down for 8 s, then silent for 43 s, then serving for 14 s, then down for 0.2 s, then serving for 11 s, then down for 2 s."
+    - listitem: "Shop in demo-clustera: 500 for 19 s, then 504 for 47 s, then 200 for 49 s, then 500 for 1 s, then 200 for 13 s."
+    - listitem: "Database in demo-clustera: down for 19 s, then silent for 1 min 15 s, then down for 0.3 s, then serving for 20 s, then down for 0.3 s, then serving for 12 s, then down for 2 s."
   - paragraph: 1 attendee sees the shop
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
@@ -54,12 +54,11 @@
 # drawn:
 #   demo-clustera
 #   Shop
-#   200
-#   504
+#   504 · 47 s
 #   200
 #   200
 #   Database
-#   silent · 43 s
+#   silent · 1 min 15 s
 #   −2:00
 #   −1:00
 #   now

@@ -5,13 +5,13 @@
   - status
 - main:
   - list:
-    - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: 75 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
-    - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: 71 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: 136 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: 135 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
     - listitem: "Replication between demo-clustera and demo-clusterb: link cut."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for 14 s, then 500 for 8 s, then 504 for 26 s, then 200 for 31 s, then 500 for 0.2 s, then 200 for 30 s."
-    - listitem: "Database in demo-clustera: serving for 13 s, then down for 8 s, then silent for 43 s, then serving for 14 s, then down for 0.2 s, then serving for 11 s, then down for 8 s, then serving for 11 s."
+    - listitem: "Shop in demo-clustera: 504 for 47 s, then 200 for 49 s, then 500 for 1 s, then 200 for 34 s."
+    - listitem: "Database in demo-clustera: silent for 1 min 15 s, then down for 0.3 s, then serving for 20 s, then down for 0.3 s, then serving for 12 s, then down for 10 s, then serving for 13 s."
   - paragraph: 1 attendee sees the shop
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
@@ -27,7 +27,7 @@
 #   testdb
 #   1 endpoint
 #   Database
-#   75 visits
+#   136 visits
 #   3 of 3 Redis pods ready
 #   quorum
 #   Redis Enterprise cluster (rec)
@@ -40,7 +40,7 @@
 #   testdb
 #   1 endpoint
 #   Database
-#   71 visits
+#   135 visits
 #   3 of 3 Redis pods ready
 #   quorum
 #   Redis Enterprise cluster (rec)
@@ -52,12 +52,11 @@
 # drawn:
 #   demo-clustera
 #   Shop
-#   200
-#   504
+#   504 · 47 s
 #   200
 #   200
 #   Database
-#   silent · 43 s
+#   silent · 1 min 15 s
 #   −2:00
 #   −1:00
 #   now

@@ -1,15 +1,15 @@
 - main:
-  - heading "The only phone gets a reply." [level=1]
-  - paragraph: The Service chooses a database once for each connection. Unlike the shop, each phone keeps its one connection.
-  - paragraph: 1 reply within 4.8 ms
+  - heading "The only phone gets no reply." [level=1]
+  - paragraph: The Service chooses a database once for each connection. This client never gives up a connection, like ioredis and node-redis by default.
+  - paragraph: "1 phone: no reply in 998 ms"
   - paragraph:
     - text: Service
     - code: testdb-federated
   - paragraph:
     - text: Silent database
     - code: demo-clustera
-    - text: 0 hung requests
+    - text: 1 hung request
   - paragraph:
     - text: Serving database
     - code: demo-clusterb
-    - text: 1 reply
+    - text: 0 replies

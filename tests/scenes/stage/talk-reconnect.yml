@@ -1,20 +1,17 @@
 - main:
-  - heading "With hedging, the only phone gets a reply." [level=1]
-  - text: var delay = TimeSpan.FromMilliseconds(200); var pipeline = new ResiliencePipelineBuilder<RedisValue>() .AddTimeout(TimeSpan.FromSeconds(1))
-  - mark: ".AddHedging(new() { Delay = delay, MaxHedgedAttempts = 3 })"
-  - text: ".Build(); var next = 0; await pipeline.ExecuteAsync(async token => {"
-  - mark: var db = await connections[next++].WaitAsync(token);
-  - text: "return await db.Strings.GetAsync(Key, cancellationToken: token); });"
-  - paragraph: 1 reply within 4.4 ms
+  - heading "When they reconnect, the only phone gets a reply." [level=1]
+  - paragraph: A client now gives up a connection that does not answer, so the Service chooses again.
+  - mark: options.ConnectTimeout = 1000;
+  - text: options.ReconnectRetryPolicy = new LinearRetry(500);
+  - paragraph: "1 phone: a reply in 1.3 ms"
   - paragraph:
     - text: Service
     - code: testdb-federated
   - paragraph:
     - text: Silent database
     - code: demo-clustera
-    - text: 0 first attempts
+    - text: 0 hung requests
   - paragraph:
     - text: Serving database
     - code: demo-clusterb
     - text: 1 reply
-  - paragraph: The shop's own client hedges too, and so survives a silent database.

@@ -1,8 +1,11 @@
 - main:
-  - paragraph: We delete all database pods. Once they are back and ready, the shop…
-  - 'heading "The shop timed out: all 3 pods were ready, but the database did not reply." [level=1]'
+  - heading "The shop timed out, although all 3 pods were ready." [level=1]
+  - list:
+    - listitem: Readiness probe passes on 3 of 3 pods
+    - listitem: TCP connect is accepted
+    - listitem: PING gets no reply, which the probe misses
   - list:
     - listitem: works 1
-    - listitem: is refused 0
+    - listitem: gets connection refused 0
     - listitem: ✓ times out 0
   - paragraph: 0 of 1 predicted that

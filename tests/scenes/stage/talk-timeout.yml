@@ -1,10 +1,9 @@
 - main:
-  - heading "With a timeout, your phone waits 999 ms for an error." [level=1]
-  - text: var pipeline = new ResiliencePipelineBuilder()
-  - mark: .AddTimeout(TimeSpan.FromSeconds(1))
-  - text: ".Build(); await pipeline.ExecuteAsync(token => db.Strings.GetAsync(Key, cancellationToken: token));"
+  - heading "With a short timeout, your phone waits 444 ms for an error." [level=1]
+  - mark: options.SyncTimeout = options.AsyncTimeout = 400;
+  - text: options.HeartbeatInterval = TimeSpan.FromMilliseconds(100);
   - list:
-    - listitem: library's defaults 5.7 s
-    - listitem: with a timeout 999 ms
-    - listitem: the shop's breaker 0.2 ms
-  - paragraph: The database is silent, so the request fails. It only fails sooner. The shop's circuit breaker knows of the failure, and does not even try.
+    - listitem: library's defaults 5.9 s
+    - listitem: a short timeout 444 ms
+    - listitem: Polly's circuit breaker 0.1 ms
+  - paragraph: The database is silent, so the request fails. It only fails sooner. The shop adds Polly's circuit breaker, and does not even try.

@@ -11,8 +11,8 @@
     - listitem: "Replication between demo-clustera and demo-clusterb: paused."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for 14 s, then 500 for 8 s, then 504 for 2 s."
-    - listitem: "Database in demo-clustera: serving for 13 s, then down for 8 s, then silent for 3 s."
+    - listitem: "Shop in demo-clustera: 200 for 1 min 17 s, then 500 for 19 s, then 504 for 2 s."
+    - listitem: "Database in demo-clustera: serving for 1 min 8 s, then down for 19 s, then silent for 2 s."
   - paragraph: 1 attendee sees 504
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
@@ -24,7 +24,7 @@
 #   demo-clustera
 #   Shop
 #   504 Timeout
-#   for 3 s
+#   for 2 s
 #   Service
 #   testdb
 #   1 endpoint
@@ -59,6 +59,7 @@
 #   500
 #   Database
 #   serving
+#   down
+#   −2:00
 #   −1:00
-#   −0:30
 #   now

@@ -9,9 +9,9 @@
       - paragraph:
         - text: The outage
         - link "Replay":
-          - /url: /replay/20270109-060948-demo-clustera
+          - /url: /replay/20270110-135711-demo-clustera
         - link "Report":
-          - /url: /report/20270109-060948-demo-clustera
+          - /url: /report/20270110-135711-demo-clustera
       - list "Outline":
         - listitem:
           - button "✓ The ending" [expanded]
@@ -33,18 +33,18 @@
           - listitem:
             - group:
               - text: ▸
-              - time: 06:10:52
-              - text: Repair demo-clustera Repaired in 0.6 s. by presenter
+              - time: 13:59:44
+              - text: Repair demo-clustera Repaired in 4.8 s. by presenter
           - listitem:
             - group:
               - text: ▸
-              - time: 06:10:28
-              - text: Fail over Failover set up in 0.9 s. by presenter
+              - time: 13:58:38
+              - text: Fail over Failover set up in 2.3 s. by presenter
           - listitem:
             - group:
               - text: ▸
-              - time: 06:09:48
-              - text: Break demo-clustera The cluster is back after 8.2 s. Repair its database if that has not returned with it. by presenter
+              - time: 13:57:11
+              - text: Break demo-clustera The cluster is back after 19 s. Repair its database if that has not returned with it. by presenter
     - paragraph: The outage is over.
   - region "Live state":
     - tabpanel "Overview":
@@ -65,15 +65,15 @@
       - region "Takeaways":
         - list:
           - listitem: Ready pods are not a working database.
-          - listitem: Every call needs a timeout.
-          - listitem: The replica has to exist before the outage.
+          - listitem: Every call needs a short timeout.
+          - listitem: A failover needs a second copy, and a client that reconnects.
         - list:
-          - listitem: 39 s shop downtime
-          - listitem: 21 of 34 requests failed
+          - listitem: 1 min 29 s shop downtime
+          - listitem: 40 of 71 requests failed
           - listitem: 0 writes lost
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 9 s, then 504 for 30 s, then 200 for 27 s."
-        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 10 s, then silent for 54 s, then down for 0.1 s, then serving for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 21 s, then 504 for 1 min 8 s, then 200 for 1 min 11 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 21 s, then silent for 2 min 14 s, then down for 0.7 s, then serving for 3 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -114,18 +114,18 @@
 # drawn:
 #   demo-clustera
 #   Shop
-#   200
-#   500 · 9 s
-#   504 · 30 s
+#   500 · 21 s
+#   504 · 1 min 8 s
 #   200
 #   Database
-#   down · 10 s
-#   silent · 54 s
+#   down · 21 s
+#   silent · 2 min 14 s
 #   0:00
-#   0:15
 #   0:30
-#   0:45
 #   1:00
+#   1:30
+#   2:00
+#   2:30
 #   Break
 #   Fail over
 #   Repair

@@ -34,8 +34,8 @@
           - listitem:
             - group:
               - text: ▸
-              - time: 06:09:48
-              - text: Break demo-clustera The cluster is back after 8.2 s. Repair its database if that has not returned with it. by presenter
+              - time: 13:57:11
+              - text: Break demo-clustera The cluster is back after 19 s. Repair its database if that has not returned with it. by presenter
     - paragraph: The pods are back. The database is not.
   - region "Live state":
     - tabpanel "Overview":
@@ -59,19 +59,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 22s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 40s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 14s":
+            - row "demo-clustera-0 2/2 Running 0 23s":
             - row "demo-clustera-1 2/2 Running 0 8s":
             - row "demo-clustera-2 2/2 Running 0 7s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 7 s, then 500 for 9 s, then 504 for 4 s."
-        - listitem: "Database in demo-clustera: serving for at least 7 s, then down for 10 s, then silent for 3 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 15 s, then 500 for 21 s, then 504 for 3 s."
+        - listitem: "Database in demo-clustera: serving for at least 15 s, then down for 21 s, then silent for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -83,7 +83,7 @@
 #   demo-clustera
 #   Shop
 #   504 Timeout
-#   for 3 s
+#   for 2 s
 #   Service
 #   testdb
 #   1 endpoint
@@ -115,11 +115,11 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 9 s
+#   500 · 21 s
 #   504
 #   Database
 #   serving
-#   down · 10 s
+#   down · 21 s
 #   −1:00
 #   −0:45
 #   −0:30

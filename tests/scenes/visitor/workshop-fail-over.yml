@@ -61,7 +61,7 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 26s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 40s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
@@ -69,11 +69,11 @@
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
             - row "demo-clustera-0 2/2 Running 0 9s":
-            - row "demo-clustera-1 2/2 Running 0 8s":
-            - row "demo-clustera-2 2/2 Running 0 7s":
+            - row "demo-clustera-1 2/2 Running 0 7s":
+            - row "demo-clustera-2 2/2 Running 0 6s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 16 s, then 500 for 6 s, then 504 for 3 s."
-        - listitem: "Database in demo-clustera: serving for at least 16 s, then down for 6 s, then silent for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 29 s, then 500 for 7 s, then 504 for 2 s."
+        - listitem: "Database in demo-clustera: serving for at least 29 s, then down for 7 s, then silent for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -117,7 +117,7 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500
+#   500 · 7 s
 #   Database
 #   serving
 #   down

@@ -33,7 +33,7 @@ internal closed record Slide(string Id, string Name, Act Before)
             Client = ExperimentClients.ReadAsync,
             StageWords = ExperimentWords.DescribeTimeout,
             PhoneWords = ExperimentWords.DescribeOwnTimeout,
-            Desk = new("Shorten the timeout", "Now shorten that wait, with two options."),
+            Desk = new("Shorten the timeout", "Now shorten that wait, with two lines of C#."),
         },
         new QuestionSlide("ask-connections", "the second question", Act.Federate, Question.Connections),
         new ExperimentSlide("one-connection", "the kept connections", Act.Repair, "A test call over your one connection")
@@ -53,7 +53,7 @@ internal closed record Slide(string Id, string Name, Act Before)
             Client = ExperimentClients.ReadAsync,
             StageWords = ExperimentWords.DescribeReconnect,
             PhoneWords = ExperimentWords.DescribeOwnReconnect,
-            Desk = new("Let them reconnect", "Give the stuck clients two more options.", DeskStep.MaxRequests)
+            Desk = new("Let them reconnect", "Two more lines help the stuck clients.", DeskStep.MaxRequests)
             {
                 RepeatsFor = TimeSpan.FromSeconds(15),
             },

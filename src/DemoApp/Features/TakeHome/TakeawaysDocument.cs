@@ -45,8 +45,8 @@ internal static class TakeawaysDocument
                 + "after a random pause."),
 
             new ToDo("With a second copy, let the client leave the dead one"),
-            new Paragraph("Behind one address, the options above do that. With two, use the library's connection group, "
-                + "ConnectGroupAsync. It copies no data, and cannot tell whether a write without a reply has run."),
+            new Paragraph("Behind one address, the options above do that. With two addresses, StackExchange.Redis has a "
+                + "connection group, ConnectGroupAsync. It copies no data, and cannot tell whether a write without a reply has run."),
             .. ProgramToCopy.Describe(isSecureContext),
 
             new ToDo("Rehearse it"),

@@ -57,10 +57,12 @@ internal sealed record DeskView
     private static string? DescribeResult(DeskRound round, Question question) =>
         (question.FindIn(round.Asked), round.Answers.GetValueOrDefault(question)) switch
         {
-            ({ HasEnded: true } prediction, { } own) => $"You predicted “{own.Text}”. {prediction.Result}",
-            ({ State: PredictionState.Decided } prediction, null) => prediction.Result,
+            ({ HasEnded: true } prediction, { } own) => $"You predicted “{own.Text}”. {Describe(prediction)}",
+            ({ State: PredictionState.Decided } prediction, null) => Describe(prediction),
             _ => null,
         };
+
+    private static string? Describe(Prediction prediction) => PodResult.DescribeBriefly(prediction) ?? prediction.Result;
 }
 
 /// <param name="Id">It is pods or connections.</param>

@@ -82,11 +82,22 @@ internal static class ExperimentWords
             _ => $"{sample.Replied} of {sample.Count} get a reply.",
         };
         var service = facts.IsCauseHidden ? "and opens a new one" : "so the Service chooses again";
-        return ConnectionDrawing.Add(AddDots(view, sample), facts, noun, _ => "trying a new connection") with
+        view = ConnectionDrawing.Add(AddDots(view, sample), facts, noun, _ => "trying a new connection") with
         {
             Headline = $"When they reconnect, {counts}",
             Explanation = $"A client now gives up a connection that does not answer, {service}.",
             Conclusion = sample.Count == 0 ? NoResult : DescribeTimeToReply(sample),
+        };
+        if (sample.Party != Party.Desk)
+        {
+            return view;
+        }
+
+        // At a desk, no presenter says this. A reader would otherwise copy the option's name to a library in which it means less.
+        return view with
+        {
+            Explanation = $"{view.Explanation} That is how the shop came back.",
+            Note = "ConnectTimeout also covers Redis' first reply. In ioredis, socketTimeout does that.",
         };
     }
 

@@ -9,6 +9,16 @@ internal static class PodResult
     /// <param name="observed">The id of the answer that happened.</param>
     public static string Describe(string observed, DatabaseChecks checks) => $"{CreateHeadline(observed, checks)} {GiveReason(checks)}";
 
+    /// <summary>Gives the same reason within the three lines that the guide has for it.</summary>
+    /// <returns>Null unless the checks have found that a PING gets no reply.</returns>
+    public static string? DescribeBriefly(Prediction prediction) => prediction.Checks switch
+    {
+        { Ping: TestdbStatus.Silent, Connect: TestdbStatus.Serving } =>
+            "The shop timed out: the readiness probe and a TCP connect passed, but a PING got no reply.",
+        { Ping: TestdbStatus.Silent } => "The shop timed out: the readiness probe passed, but a PING got no reply.",
+        _ => null,
+    };
+
     /// <returns>Null unless the prediction has kept its checks.</returns>
     public static ResultExplanation? Explain(Prediction prediction) => prediction is { Observed: { } observed, Checks: { } checks }
         ? new(CreateHeadline(observed, checks), [.. ListLines(checks)])

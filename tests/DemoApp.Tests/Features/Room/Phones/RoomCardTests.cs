@@ -78,7 +78,7 @@ public sealed class RoomCardTests : IAsyncLifetime
 
         Assert.Contains("""value="refused" aria-pressed="true">""", (await host.GetAsync(Path)).Body, StringComparison.Ordinal);
         Predictions.ShowTalk([Closed], Question.Pods);
-        Assert.Contains("You predicted: <b>is refused</b>", (await host.GetAsync(Path)).Body, StringComparison.Ordinal);
+        Assert.Contains("You predicted: <b>gets connection refused</b>", (await host.GetAsync(Path)).Body, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -95,7 +95,7 @@ public sealed class RoomCardTests : IAsyncLifetime
         await using var restarted = await ShopHost.StartAsync(redis.Port);
         restarted.Cookies = host.Cookies;
 
-        Assert.Contains("You predicted: <b>is refused</b>", await ReadResultAsync(Question.Pods), StringComparison.Ordinal);
+        Assert.Contains("You predicted: <b>gets connection refused</b>", await ReadResultAsync(Question.Pods), StringComparison.Ordinal);
         Assert.Contains("You predicted: <b>none</b>", await ReadResultAsync(Question.Connections), StringComparison.Ordinal);
 
         async Task<string> ReadResultAsync(Question question)
