@@ -29,7 +29,7 @@ public sealed class PredictionTests
 
         var talk = await program.BeginAsync(Talk);
         await ShowAsync("ask-pods");
-        await PressAsync(phone, "is refused");
+        await PressAsync(phone, "gets connection refused");
         await PressAsync(phone, "works");
         await Expect(phone.Locator("[aria-pressed=true]")).ToHaveTextAsync("works");
         var plain = await browsers.OpenAsync($"{program.Address}", new BrowserNewContextOptions { JavaScriptEnabled = false });
@@ -55,6 +55,7 @@ public sealed class PredictionTests
         await ShowAsync("result-pods");
         await Expect(phone.Locator("#room-card")).ToContainTextAsync("You predicted: works, like one other. The shop timed out");
         await Expect(stage.Locator("#slide [data-current]")).ToContainTextAsync("times out");
+        await Expect(stage.Locator(".slide-checks li")).ToContainTextAsync(["passes on 3 of 3 pods", "is accepted", "gets no reply"]);
         await Expect(console.Locator(".talk-say")).ToContainTextAsync("1 of 3 predicted that.");
         Assert.Equal(409, await AnswerAsync(program, 1, "pods", "timesOut"));
 
@@ -73,6 +74,7 @@ public sealed class PredictionTests
         await program.InterruptAsync();
         await using var restarted = await DemoProgram.RestartAsync(program);
         await BecomesAsync(restarted, Both);
+        Assert.Contains("TCP connect\",", (await restarted.PageAsync("/api/v1/audience")).Body, StringComparison.Ordinal);
         await restarted.DoAsync(Requests.Reset);
         using var reader = new HttpClient(new SocketsHttpHandler { UseCookies = false });
         reader.DefaultRequestHeaders.Add("Cookie", cookies);
@@ -80,7 +82,7 @@ public sealed class PredictionTests
         Assert.Equal(2, takeaways.Split("You predicted").Length - 1);
         await Until.SeenAsync(
             "the report's line", async () => (await restarted.PageAsync("/report")).Body,
-            page => page.Contains("Attendees predicted: works 2, is refused 0, times out 1. The shop timed out", StringComparison.Ordinal));
+            page => page.Contains("predicted: works 2, gets connection refused 0, times out 1. The shop timed", StringComparison.Ordinal));
 
         Task ShowAsync(string slide) => Until.SeenAsync(
             $"the slide {slide}", () => program.AskAsync("", $"/{talk}/slides/{slide}"), answer => answer.Status == HttpStatusCode.OK);

@@ -23,13 +23,13 @@ internal sealed record DeskView
     /// <summary>What this outage has shown so far, in order.</summary>
     public ImmutableArray<DeskFinding> Findings { get; init; } = [];
 
-    /// <summary>Whether the page to take home has the presenter's own waits.</summary>
+    /// <summary>Whether the page to take home has the presenter's own waits, and no later failure has ended since.</summary>
     public bool HasWaits { get; init; }
 
     /// <param name="describe">Words an experiment's slide from the round's results.</param>
     public static DeskView From(DeskState state, Func<ExperimentSlide, ExperimentView> describe)
     {
-        var (round, next) = (state.Round, state.Next);
+        var (round, next) = (state.Revealed, state.Next);
         return new()
         {
             Question = next is QuestionSlide { Question: var asked }
@@ -57,10 +57,12 @@ internal sealed record DeskView
     private static string? DescribeResult(DeskRound round, Question question) =>
         (question.FindIn(round.Asked), round.Answers.GetValueOrDefault(question)) switch
         {
-            ({ HasEnded: true } prediction, { } own) => $"You predicted “{own.Text}”. {prediction.Result}",
-            ({ State: PredictionState.Decided } prediction, null) => prediction.Result,
+            ({ HasEnded: true } prediction, { } own) => $"You predicted “{own.Text}”. {Describe(prediction)}",
+            ({ State: PredictionState.Decided } prediction, null) => Describe(prediction),
             _ => null,
         };
+
+    private static string? Describe(Prediction prediction) => PodResult.DescribeBriefly(prediction) ?? prediction.Result;
 }
 
 /// <param name="Id">It is pods or connections.</param>

@@ -13,7 +13,7 @@ public sealed class ExperimentCookieTests
     public void Results_AreReadBack_UntilTheNextTalk()
     {
         var own = OwnResults.None.With(ExperimentSlide.Defaults, new(ExperimentOutcome.Failed, 5503.2))
-            .With(ExperimentSlide.Hedging, new(ExperimentOutcome.Replied, 204));
+            .With(ExperimentSlide.Reconnect, new(ExperimentOutcome.Replied, 204));
         var http = new DefaultHttpContext();
 
         ExperimentCookie.Give(http, "first", own);
@@ -29,7 +29,7 @@ public sealed class ExperimentCookieTests
         var (id, store) = ($"{1:x32}", new ResultStore("first"));
         ExperimentResult lost = new(ExperimentOutcome.Failed, 5500), known = new(ExperimentOutcome.Failed, 1001);
         store.Add(ExperimentSlide.Defaults, AudienceView.Hash(id), lost, endedAt: 1);
-        store.Add(ExperimentSlide.Hedging, "a neighbour", lost, endedAt: 1);
+        store.Add(ExperimentSlide.Reconnect, "a neighbour", lost, endedAt: 1);
         var http = new DefaultHttpContext { Request = { Headers = { Cookie = $"cart={id}; experiment=first~~f1001.0~~" } } };
 
         var own = ExperimentCookie.Read(http.Request, store);
@@ -37,10 +37,18 @@ public sealed class ExperimentCookieTests
         Assert.Equal((2, lost, known), (own.BySlide.Count, own.Find(ExperimentSlide.Defaults), own.Find(ExperimentSlide.Timeout)));
     }
 
+    [Fact]
+    public void Cookie_OfAReleaseWithHedging_KeepsItsOtherResults_AndHasNoneForReconnect()
+    {
+        var own = Read("experiment=first~f5503.2~f1001.0~f1000.4~r204.0", talk: "first");
+
+        Assert.Equal([5503.2, 1001.0, 1000.4, null], ExperimentSlide.InOrder.Select(slide => own.Find(slide)?.WaitedMs));
+    }
+
     [Theory]
     [InlineData("")]
     [InlineData("experiment=first")]
-    [InlineData("experiment=first~x12~f~rNaN~f-1~r5")]
+    [InlineData("experiment=first~x12~f~rNaN~r5~f-1~r5")]
     [InlineData("experiment=first~r1e9~f<b>~f999999999999999999999999999999999")]
     public void Cookie_ThatWasEdited_HasNoResult(string cookie) => Assert.Empty(Read(cookie, talk: "first").BySlide);
 

@@ -78,7 +78,7 @@ public sealed class RoomCardTests : IAsyncLifetime
 
         Assert.Contains("""value="refused" aria-pressed="true">""", (await host.GetAsync(Path)).Body, StringComparison.Ordinal);
         Predictions.ShowTalk([Closed], Question.Pods);
-        Assert.Contains("You predicted: <b>is refused</b>", (await host.GetAsync(Path)).Body, StringComparison.Ordinal);
+        Assert.Contains("You predicted: <b>gets connection refused</b>", (await host.GetAsync(Path)).Body, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -95,7 +95,7 @@ public sealed class RoomCardTests : IAsyncLifetime
         await using var restarted = await ShopHost.StartAsync(redis.Port);
         restarted.Cookies = host.Cookies;
 
-        Assert.Contains("You predicted: <b>is refused</b>", await ReadResultAsync(Question.Pods), StringComparison.Ordinal);
+        Assert.Contains("You predicted: <b>gets connection refused</b>", await ReadResultAsync(Question.Pods), StringComparison.Ordinal);
         Assert.Contains("You predicted: <b>none</b>", await ReadResultAsync(Question.Connections), StringComparison.Ordinal);
 
         async Task<string> ReadResultAsync(Question question)
@@ -127,12 +127,23 @@ public sealed class RoomCardTests : IAsyncLifetime
     [InlineData("/room-card?framed=&site=site-a", false)]
     public async Task Stopwatch_IsOnThePhonesOfEveryShop_AndEveryPageHasTheVersion(string path, bool hasStopwatch)
     {
-        await ShowAsync(ExperimentSlide.Hedging);
+        await ShowAsync(ExperimentSlide.Reconnect);
 
         var card = (await host.GetAsync(path)).Body;
 
         Assert.Equal(hasStopwatch, card.Contains("/api/v1/experiment", StringComparison.Ordinal));
-        Assert.Contains("data-version=\"hedging\"", card, StringComparison.Ordinal);
+        Assert.Contains("data-version=\"reconnect\"", card, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("timeout", true)]
+    [InlineData("one-connection", false)]
+    public async Task Result_FromBeforeARestart_StaysUnlessItIsAboutAConnection(string slide, bool stays)
+    {
+        host.Cookies.Add(host.Client.BaseAddress!, new Cookie("experiment", "talk~~f450.0~f450.0~~"));
+        await ShowAsync(ExperimentSlide.Find(slide)!);
+
+        Assert.Equal(stays, (await host.GetAsync(Path)).Body.Contains("450 ms", StringComparison.Ordinal));
     }
 
     [Fact]

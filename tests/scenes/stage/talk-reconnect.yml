@@ -1,0 +1,17 @@
+- main:
+  - heading "When they reconnect, the only phone gets a reply." [level=1]
+  - paragraph: A client now gives up a connection that does not answer, so the Service chooses again.
+  - mark: options.ConnectTimeout = 1000;
+  - text: options.ReconnectRetryPolicy = new LinearRetry(500);
+  - paragraph: "1 phone: a reply in 1.3 ms"
+  - paragraph:
+    - text: Service
+    - code: testdb-federated
+  - paragraph:
+    - text: Silent database
+    - code: demo-clustera
+    - text: 0 hung requests
+  - paragraph:
+    - text: Serving database
+    - code: demo-clusterb
+    - text: 1 reply
