@@ -469,6 +469,40 @@ public abstract class StoredDataTests(
         public sealed class Data() : StoredData("release-6691f739");
     }
 
+    public sealed class ReleaseF4ff6c91(ReleaseF4ff6c91.Data stored)
+        : StoredDataTests(stored, "f4ff6c91", "20270110-142444-demo-clustera", "Breaking demo-clustera"),
+            IClassFixture<ReleaseF4ff6c91.Data>
+    {
+        private const string Predictions =
+            "pods decided timesOut: refused=1 timesOut=2 works=3; connections decided some: all=2 none=1 some=1";
+
+        protected override string ReportEnding => "reset to the initial state";
+
+        protected override string Operations =>
+            "route:succeeded reset:succeeded repair:succeeded federate:succeeded break:succeeded story:succeeded";
+
+        [Fact]
+        public Task Cart_HasItsItemsOrderAndWrites_AndIgnoresAResend() => AssertCartAsync(
+            "cart=2dc799682df6b8b0ef348febe5c96ad9; "
+                + "writes=2dc79968.2.demo-clustera:26.demo-clustera!1-1799591125793.demo-clusterb:1.demo-clusterb!1-1799591130500",
+            order: "51479588");
+
+        [Fact]
+        public Task RefreshRate_IsTakenAgain() => Until.SeenAsync(
+            "the refresh rate", async () => (int)(await JsonAsync("/api/v1/audience/refresh"))["seconds"]!, seconds => seconds == 7);
+
+        [Fact]
+        public async Task Talk_HasItsLastSlideAndPredictions_AsHasItsReport()
+        {
+            var talk = (await JsonAsync("/api/v1/operations/story-c75f56ca9060"))["story"]!;
+
+            Assert.Equal("hedging", $"{talk["seenSlides"]!.AsArray()[^1]}");
+            Assert.Equal((Predictions, Predictions), (DescribePredictions(talk), DescribePredictions(await ReportAsync())));
+        }
+
+        public sealed class Data() : StoredData("release-f4ff6c91");
+    }
+
     /// <summary>Only a team's lab shows the progress in that folder.</summary>
     public sealed class Release6691f739AsATeam(Release6691f739AsATeam.Data stored) : IClassFixture<Release6691f739AsATeam.Data>
     {
