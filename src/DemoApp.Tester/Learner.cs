@@ -185,7 +185,8 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
         if (problem is not null)
         {
             var mayBeStarting = LastError is "" && !OnlyRedirects && (!HasStarted || urlsServedAt >= application.StartedAt);
-            var hint = SeedRemark ?? DatabaseRemark ?? HangRemark ?? (mayBeStarting ? " If it needs longer to start, raise --start-timeout." : "");
+            var startRemark = mayBeStarting ? " If it needs longer to start, raise --start-timeout." : "";
+            var hint = SeedRemark ?? DatabaseRemark ?? HangRemark ?? startRemark;
             throw Explain($"Gave up after {Wording.Format(Options.StartTimeout)}. {problem}{hint}");
         }
 

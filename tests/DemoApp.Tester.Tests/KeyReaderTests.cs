@@ -63,7 +63,8 @@ public sealed class KeyReaderTests : IAsyncLifetime
         await SendAsync(server, "DEL name:#5");
 
         Assert.Equal(
-            ["1 missing Erasure", "2 found", "3 missing Change", "4 missing Script", "5 missing", "6 excused"], Describe(await ReadAsync(url)));
+            ["1 missing Erasure", "2 found", "3 missing Change", "4 missing Script", "5 missing", "6 excused"],
+            Describe(await ReadAsync(url)));
     }
 
     [Fact]
@@ -126,7 +127,8 @@ public sealed class KeyReaderTests : IAsyncLifetime
 
     private Task<Reading> ReadAsync(RedisUrl address)
     {
-        var lab = new TestLab(new(["app"]) { Redis = address }, new ExternalServer(address), [proxy], new Dictionary<string, string>(), log, Time);
+        var lab = new TestLab(
+            new(["app"]) { Redis = address }, new ExternalServer(address), [proxy], new Dictionary<string, string>(), log, Time);
         return new KeyReader(lab, lab.Server, cluster: 0).ReadAsync(placements => placements, Ct);
     }
 }

@@ -118,7 +118,8 @@ public sealed class PlacementLogTests
 
         Assert.True(Assert.Single(log.Placements.Read(log.Now)).IsExcused);
 
-        static Exchange Create(string name, KeyWrite write) => new(new(ActivityKind.Command, name, "jobs"), 0, 0, default) { KeyWrites = [write] };
+        static Exchange Create(string name, KeyWrite write) =>
+            new(new(ActivityKind.Command, name, "jobs"), 0, 0, default) { KeyWrites = [write] };
     }
 
     private static RespValue ToValue(char type, string text) => new(type, Encoding.UTF8.GetBytes(text), []);

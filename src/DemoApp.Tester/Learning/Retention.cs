@@ -14,24 +14,29 @@ internal sealed record Retention(IReadOnlyList<UsualKey> Keys)
     public static readonly Retention None = new([]);
 
     /// <param name="requests">Those of the watch, and the probes.</param>
-    /// <param name="from">The start of the watch. Before it, the application may still have been clearing its keys.</param>
-    public static Retention Learn(Reading healthy, IReadOnlyList<RequestSample> requests, Ledger ledger, TimeSpan from)
+    /// <param name="watchedFrom">The start of the watch. Before it, the application may still have been clearing its keys.</param>
+    public static Retention Learn(Reading healthy, IReadOnlyList<RequestSample> requests, Ledger ledger, TimeSpan watchedFrom)
     {
         var byNumber = requests.ToDictionary(request => request.Number);
-        // A slow worker may only have finished the very first requests, whose URLs are not recorded. They count for each URL.
-        var dropped = healthy.Missing.Where(IsDroppedOnPurpose).Select(placement => (Url: FindUrl(placement), placement.Pattern)).ToHashSet();
-        var usual = healthy.Findings.Select(finding => finding.Placement).Where(placement => FindUrl(placement) is not null)
-            .GroupBy(placement => (Url: FindUrl(placement), placement.Pattern));
-        return new([.. usual.Select(alike => new UsualKey(
-            alike.Key.Url!, alike.Key.Pattern, !dropped.Contains(alike.Key) && !dropped.Contains((null, alike.Key.Pattern)) && alike.Any(IsOwed)))]);
+        var dropped = healthy.Missing.Where(IsDroppedOnPurpose).ToLookup(placement => placement.Pattern, FindUrl);
+        var usual =
+            from placement in healthy.Findings.Select(finding => finding.Placement)
+            let url = FindUrl(placement)
+            where url is not null
+            group placement by (Url: url, placement.Pattern) into alike
+            select new UsualKey(alike.Key.Url, alike.Key.Pattern, !Drops(alike.Key.Url, alike.Key.Pattern) && alike.Any(IsOwed));
+        return new([.. usual]);
 
         string? FindUrl(Placement placement) => byNumber.GetValueOrDefault(placement.Token)?.Url;
 
-        bool IsOwed(Placement placement) =>
-            !ledger.Entries.Any(entry => entry.Excuse is not null && entry.Url == FindUrl(placement) && entry.Write.Matches(placement.Write));
+        // A slow worker may only have finished the very first requests, whose URLs are not recorded. They count for each URL.
+        bool Drops(string url, string pattern) => dropped[pattern].Any(other => other is null || other == url);
 
-        bool IsDroppedOnPurpose(Placement placement) =>
-            placement.Removal is not { Kind: RemovalKind.Erasure } erasure || (erasure.Write!.SentAt >= from && !IsRace(placement, erasure));
+        bool IsOwed(Placement placement) => !ledger.Entries
+            .Any(entry => entry.Excuse is not null && entry.Url == FindUrl(placement) && entry.Write.Matches(placement.Write));
+
+        bool IsDroppedOnPurpose(Placement placement) => placement.Removal is not { Kind: RemovalKind.Erasure } erasure
+            || (erasure.Write!.SentAt >= watchedFrom && !IsRace(placement, erasure));
 
         // On a busy machine, two requests may write back the same old value. That does not show that ids are meant to go.
         bool IsRace(Placement placement, Removal erasure) => byNumber.TryGetValue(placement.Token, out var erased)
@@ -52,6 +57,6 @@ internal sealed record Retention(IReadOnlyList<UsualKey> Keys)
     }
 
     /// <summary>Returns how many characters they share at their start and at their end.</summary>
-    private static int MeasureSimilarity(string first, string second) =>
-        first.AsSpan().CommonPrefixLength(second) + first.Reverse().Zip(second.Reverse()).TakeWhile(pair => pair.First == pair.Second).Count();
+    private static int MeasureSimilarity(string first, string second) => first.AsSpan().CommonPrefixLength(second)
+        + first.Reverse().Zip(second.Reverse()).TakeWhile(pair => pair.First == pair.Second).Count();
 }

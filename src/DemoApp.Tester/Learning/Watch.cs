@@ -109,8 +109,10 @@ internal sealed class Watch(AppTestOptions options, TimeSpan servedAt, string se
     /// <summary>Learns which keys keep their ids.</summary>
     /// <param name="learned">The result of <see cref="AddLedger"/>.</param>
     /// <param name="healthy">A reading of all ids so far.</param>
-    public Baseline AddRetention(Baseline learned, IEnumerable<RequestSample> requests, Reading healthy) =>
-        learned with { Retention = Retention.Learn(healthy, [.. requests.Union(learned.ProbeRequests)], learned.Ledger, watchedFrom!.Value) };
+    public Baseline AddRetention(Baseline learned, IEnumerable<RequestSample> requests, Reading healthy) => learned with
+    {
+        Retention = Retention.Learn(healthy, [.. requests.Union(learned.ProbeRequests)], learned.Ledger, watchedFrom!.Value),
+    };
 
     /// <returns>Why the requests must go on; null when the application has done the same for the length of <c>--learn</c>.</returns>
     private string? LearnSteadyWork(

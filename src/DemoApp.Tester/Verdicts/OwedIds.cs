@@ -14,7 +14,8 @@ internal sealed class OwedIds(Observation seen)
 
     public IEnumerable<Placement> Filter(List<Placement> placements)
     {
-        var inUse = placements.Where(placement => placement.Write.SentAt >= seen.ReturnedAt).Select(placement => placement.Pattern).ToHashSet();
+        var inUse = placements.Where(placement => placement.Write.SentAt >= seen.ReturnedAt)
+            .Select(placement => placement.Pattern).ToHashSet();
         return placements.Where(IsJudged).GroupBy(placement => (Url: urls[placement.Token], placement.Pattern))
             .Where(alike => seen.Baseline.Retention.KeepsIds(alike.Key.Url, alike.Key.Pattern, inUse))
             .SelectMany(alike => alike);

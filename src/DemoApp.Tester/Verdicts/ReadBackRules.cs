@@ -36,8 +36,11 @@ internal sealed class ReadBackRules(Observation seen)
             + "While Redis was healthy, the ids stayed.";
     }
 
-    private static string Advise(string write, List<Placement> lost) =>
-        string.Join('\n', [.. FindRemedies(lost.ConvertAll(placement => placement.Removal!)), $"If these ids may be lost, add --ignore '{write}'."]);
+    private static string Advise(string write, List<Placement> lost)
+    {
+        var remedies = FindRemedies(lost.ConvertAll(placement => placement.Removal!));
+        return string.Join('\n', remedies.Append($"If these ids may be lost, add --ignore '{write}'."));
+    }
 
     private static string[] FindRemedies(List<Removal> removals)
     {
@@ -52,7 +55,11 @@ internal sealed class ReadBackRules(Observation seen)
         var needed = removals.Exists(removal => removal.IsTotal)
             ? "When a read fails, the request must fail too. It must not take the key for empty, and write that back."
             : "A write must not put back an old value, as overlapping requests and late retries do.";
-        return [needed, "A list, a set or a hash takes a new item without a read. Keep the items there, and not in one value such as a session."];
+        return
+        [
+            needed,
+            "A list, a set or a hash takes a new item without a read. Keep the items there, and not in one value such as a session.",
+        ];
     }
 
     private static Doubt DescribeDoubt(string? write, string? obstacle, List<Placement> placements)

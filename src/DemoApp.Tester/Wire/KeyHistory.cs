@@ -89,7 +89,8 @@ internal sealed class KeyHistory(DatabaseKey key, string pattern)
     private void Erase(KeyWrite write, Exchange exchange, List<long> stored)
     {
         var found = write.FieldHash is { } field ? held.GetValueOrDefault(field, []) : held.Values.SelectMany(ofField => ofField);
-        var erasure = new Erasure(exchange, [.. found.OrderBy(entry => entry.Age)], [.. stored.Where(token => !entries.ContainsKey(token))]);
+        var added = stored.FindAll(token => !entries.ContainsKey(token));
+        var erasure = new Erasure(exchange, [.. found.OrderBy(entry => entry.Age)], added);
         foreach (var entry in erasure.Found.ExceptBy(stored, entry => entry.Placement.Token))
         {
             Release(entry);

@@ -48,7 +48,11 @@ public sealed class ReadBackTests
     [InlineData(Replay.Same, Verdict.Passed)]
     internal void Cart_WhoseKeyIsNewInEachProcess_GetsTheSameVerdictInEachScenario(Replay replay, Verdict verdict)
     {
-        var service = Create(Latest, Cart with { Replay = replay }) with { HasSessions = true, LaterScenarios = ["node-failure", "outage"] };
+        var service = Create(Latest, Cart with { Replay = replay }) with
+        {
+            HasSessions = true,
+            LaterScenarios = ["node-failure", "outage"],
+        };
 
         Assert.Equal([verdict, verdict, verdict], SimulatedTest.RunAll(service).Select(run => run.Result.Verdict));
     }

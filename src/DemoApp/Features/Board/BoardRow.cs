@@ -39,7 +39,7 @@ internal sealed class BoardRow(string name, Uri console, TeamStatus status, Date
 
     public bool MayNeedHelp => HasWork && TimeOnStep >= StuckAfter && (HasStarted || AreOthersAhead);
 
-    /// <summary>Whether the row has cells for the outage and the drills. A lab that has gone keeps them for as long as they count.</summary>
+    /// <summary>Whether the row has cells for the outage and the drills. A lab that has gone keeps them while they count.</summary>
     public bool ShowsResults => Reachable || Counted is { Outage: not null } or { Drills.Count: > 0 };
 
     public bool ShowsOutage => Counted?.Outage is { IsAbandoned: false };
@@ -95,7 +95,7 @@ internal sealed class BoardRow(string name, Uri console, TeamStatus status, Date
         var progress => progress.StepTitle,
     };
 
-    /// <summary>The last progress if it is this team's, in this class. The row, the headline, the charts and the CSV use only this.</summary>
+    /// <summary>The last progress if it is this team's, in this class. The row, the headline, the charts and the CSV use it.</summary>
     internal LabProgress? Counted => HasOwnProgress && !IsOldLab ? Progress : null;
 
     /// <summary>What the test clients got in the team's repaired outage. Null until its report has that.</summary>

@@ -27,7 +27,7 @@ internal static class OtherClients
         }
         return
         [
-            new Paragraph("To limit a request's wait:"),
+            new Paragraph("Set all three. To limit a request's wait:"),
             Code.FromLine(library.Timeout),
             new Paragraph("To give up a silent connection:"),
             Code.FromLine(library.DeadConnections),
