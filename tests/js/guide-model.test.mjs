@@ -25,12 +25,12 @@ function choicesAfter(scenes, first = {}, isOnTop = false) {
     NO_CHOICES);
 }
 
-for (const [scene, mode, label, hasStartOver] of [
+for (const [scene, mode, label, hasStartOver, filled = "next"] of [
   ["start", "desk", "Break demo-clustera", true],
   ["desk-break", "desk", "Breaking demo-clustera …", true],
   ["desk-watch", "desk", "Fail over to demo-clusterb", true],
   ["desk-fail-over", "desk", "Repair demo-clustera", true],
-  ["desk-ending", "desk", "Next: Lose one pod", true],
+  ["desk-ending", "desk", "Next: Lose one pod", true, "takeHome"],
   ["talk-watch", "talk", "Next act", true],
   ["talk-takeaways", "finale", "Next: Lose one pod", true],
   ["talk-lesson-1", "finale", "Lose one pod …", true],
@@ -43,7 +43,7 @@ for (const [scene, mode, label, hasStartOver] of [
     const model = modelOf(scene);
     assert.deepEqual(
       [model.mode, model.controls?.button?.label ?? "", model.layout.filled, Boolean(model.controls?.foot.startOver)],
-      [mode, label, label === "" ? null : "next", hasStartOver]);
+      [mode, label, label === "" ? null : filled, hasStartOver]);
   });
 }
 

@@ -16,7 +16,7 @@
           - paragraph: Repair
       - list "Lessons"
       - heading "The pods are back. The database is not." [level=2]
-      - paragraph: You predicted “works”. The shop timed out, although all 3 pods were ready. A TCP connect worked, but a PING got no reply, which the readiness probe misses.
+      - paragraph: "You predicted “works”. The shop timed out: the readiness probe and a TCP connect passed, but a PING got no reply."
       - paragraph: How long does a plain Redis client wait?
       - group:
         - button "Try a plain client"

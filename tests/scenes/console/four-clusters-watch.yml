@@ -10,7 +10,7 @@
         - listitem:
           - paragraph: Watch
           - heading "The pods are back. The database is not." [level=2]
-          - paragraph: The shop timed out, although all 3 pods were ready. A TCP connect worked, but a PING got no reply, which the readiness probe misses.
+          - paragraph: "The shop timed out: the readiness probe and a TCP connect passed, but a PING got no reply."
           - paragraph: How long does a plain Redis client wait?
           - group:
             - button "Try a plain client"
@@ -78,19 +78,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 64s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 100s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 13s":
-            - row "demo-clustera-1 2/2 Running 0 11s":
-            - row "demo-clustera-2 2/2 Running 0 10s":
+            - row "demo-clustera-0 2/2 Running 0 32s":
+            - row "demo-clustera-1 2/2 Running 0 27s":
+            - row "demo-clustera-2 2/2 Running 0 22s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 43 s, then 500 for 9 s, then 504 for 5 s."
-        - listitem: "Database in demo-clustera: serving for at least 43 s, then down for 9 s, then silent for 5 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 1 min 2 s, then 500 for 20 s, then 504 for 14 s."
+        - listitem: "Database in demo-clustera: serving for at least 1 min 2 s, then down for 21 s, then silent for 13 s."
   - paragraph: No attendees yet
   - group:
     - text: Auto-refresh phones
@@ -137,12 +137,16 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 9 s
-#   504 · 5 s
+#   500 · 20 s
+#   504 · 14 s
 #   Database
 #   serving
-#   down · 9 s
-#   silent · 5 s
+#   down · 21 s
+#   silent · 13 s
+#   −2:00
+#   −1:45
+#   −1:30
+#   −1:15
 #   −1:00
 #   −0:45
 #   −0:30

@@ -16,8 +16,8 @@
     - listitem: this shop no database
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for at least 15 s, then 500 for 21 s, then 504 for 3 s."
-    - listitem: "Database in demo-clustera: serving for at least 15 s, then down for 21 s, then silent for 2 s."
+    - listitem: "Shop in demo-clustera: 200 for at least 24 s, then 500 for 43 s, then 504 for 3 s."
+    - listitem: "Database in demo-clustera: serving for at least 23 s, then down for 42 s, then silent for 3 s."
   - paragraph: 1 attendee sees 504
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
@@ -29,7 +29,7 @@
 #   demo-clustera
 #   Shop
 #   504 Timeout
-#   for 2 s
+#   for 3 s
 #   Service
 #   testdb
 #   1 endpoint
@@ -61,10 +61,10 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 21 s
+#   500 · 43 s
 #   Database
 #   serving
-#   down · 21 s
+#   down · 42 s
+#   −2:00
 #   −1:00
-#   −0:30
 #   now

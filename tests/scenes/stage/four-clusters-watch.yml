@@ -12,13 +12,13 @@
     - listitem: "demo-clusterd: the shop returns 200 OK via testdb, served by the database in demo-clusterd. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera: 200 for at least 43 s, then 500 for 9 s, then 504 for 5 s."
-    - listitem: "Database in demo-clustera: serving for at least 43 s, then down for 9 s, then silent for 5 s."
+    - listitem: "Shop in demo-clustera: 200 for at least 1 min 2 s, then 500 for 20 s, then 504 for 14 s."
+    - listitem: "Database in demo-clustera: serving for at least 1 min 2 s, then down for 21 s, then silent for 13 s."
   - paragraph: No attendees yet
-  - 'figure "Phones cannot reach this address: 127.0.0.1 :39445 Restart with --room"':
+  - 'figure "Phones cannot reach this address: 127.0.0.1 :34301 Restart with --room"':
     - strong:
       - text: "Phones cannot reach this address:"
-      - code: 127.0.0.1 :39445
+      - code: 127.0.0.1 :34301
     - paragraph: Restart with
     - list:
       - listitem:
@@ -60,9 +60,10 @@
 #   Shop
 #   200
 #   500
+#   504
 #   Database
 #   serving
 #   down
+#   −2:00
 #   −1:00
-#   −0:30
 #   now

@@ -34,8 +34,8 @@
           - listitem:
             - group:
               - text: ▸
-              - time: 13:57:11
-              - text: Break demo-clustera The cluster is back after 19 s. Repair its database if that has not returned with it. by presenter
+              - time: 14:26:23
+              - text: Break demo-clustera The cluster is back after 41 s. Repair its database if that has not returned with it. by presenter
     - paragraph: The pods are back. The database is not.
   - region "Live state":
     - tabpanel "Overview":
@@ -59,19 +59,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 40s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 72s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 23s":
-            - row "demo-clustera-1 2/2 Running 0 8s":
-            - row "demo-clustera-2 2/2 Running 0 7s":
+            - row "demo-clustera-0 2/2 Running 0 44s":
+            - row "demo-clustera-1 2/2 Running 0 16s":
+            - row "demo-clustera-2 2/2 Running 0 11s":
       - list:
-        - listitem: "Shop in demo-clustera: 200 for at least 15 s, then 500 for 21 s, then 504 for 3 s."
-        - listitem: "Database in demo-clustera: serving for at least 15 s, then down for 21 s, then silent for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 24 s, then 500 for 43 s, then 504 for 3 s."
+        - listitem: "Database in demo-clustera: serving for at least 23 s, then down for 42 s, then silent for 3 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -83,7 +83,7 @@
 #   demo-clustera
 #   Shop
 #   504 Timeout
-#   for 2 s
+#   for 3 s
 #   Service
 #   testdb
 #   1 endpoint
@@ -115,14 +115,13 @@
 #   demo-clustera
 #   Shop
 #   200
-#   500 · 21 s
-#   504
+#   500 · 43 s
 #   Database
 #   serving
-#   down · 21 s
+#   down · 42 s
+#   −2:00
+#   −1:30
 #   −1:00
-#   −0:45
 #   −0:30
-#   −0:15
 #   now
 #   Break
