@@ -126,7 +126,7 @@ test("Form_OnTop_ClosesWhenAFailureBegins_WhoeverStartsIt", () => {
 
   assert.deepEqual([byKubectl, survived, "network-fault"].map((failure) => panelAfter([start, failure], true)), [null, null, null]);
   assert.equal(panelAfter([start, broken], false), "other");
-  assert.equal(panelAfter([broken, "desk-watch", "desk-fail-over", start], true), "other");
+  assert.equal(panelAfter([broken, "desk-question", "desk-fail-over", start], true), "other");
 });
 
 test("Panel_InATalk_ClosesWithEachNewAct_InEveryWindow", () => {

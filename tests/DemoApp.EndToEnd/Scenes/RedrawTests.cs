@@ -82,7 +82,7 @@ public sealed class RedrawTests(SceneFixture scenes)
     public async Task Rehearsal_KeepsTheChosenCluster()
     {
         await using var console = await scenes.OpenAsync("console/start.present-it");
-        var cluster = console.Page.Locator(".guide-panel select:visible").First;
+        var cluster = console.Page.Locator(".guide-panel select:visible", new() { HasText = "demo-clusterb" });
         await cluster.SelectOptionAsync("demo-clusterb");
 
         await console.AdvanceAsync(seconds: 3);

@@ -9,7 +9,7 @@
         - listitem:
           - paragraph: Watch
           - heading "The pods are back. The database is not." [level=2]
-          - paragraph: "The failover points the shop to a federated Service: one address for the databases of both clusters."
+          - paragraph: "The failover uses a federated Service: one address for both clusters' databases."
           - paragraph: Predict. One Service gets both databases. Which new connections get a reply?
           - group:
             - group "Predict. One Service gets both databases. Which new connections get a reply?":
