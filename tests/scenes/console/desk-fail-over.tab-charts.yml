@@ -15,7 +15,7 @@
         - listitem:
           - paragraph: Fail over
           - heading "The shop is back. Other clients may not be." [level=2]
-          - paragraph: "The shop now uses testdb-federated: one address for both clusters' databases, although one is still silent."
+          - paragraph: The shop now uses testdb-federated, which leads to both databases. One is still silent.
           - paragraph: Does every connection to it get a reply?
           - group:
             - button "Open ten connections"

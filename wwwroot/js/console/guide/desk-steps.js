@@ -15,7 +15,7 @@ import { FEDERATED } from "../../shared/words.js";
 
 const PROMISE = "You will see why a call needs a timeout, and why a failover is not enough. First put something into the cart.";
 const BEFORE_FAILOVER = "The failover uses a federated Service: one address for both clusters' databases.";
-const AFTER_FAILOVER = `The shop now uses ${FEDERATED}: one address for both clusters' databases, although one is still silent.`;
+const AFTER_FAILOVER = `The shop now uses ${FEDERATED}, which leads to both databases. One is still silent.`;
 
 /** @param {Feed} feed @param {Browser} browser @returns {DeskModel} */
 export function deskModelOf({ outage: { screen, guide } }, { desk, choices }) {
