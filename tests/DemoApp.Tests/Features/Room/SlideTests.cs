@@ -3,7 +3,6 @@ using DemoApp.Features.Room.Experiments;
 using Xunit;
 
 namespace DemoApp.Tests.Features.Room;
-using DemoApp.Features.Room.Experiments;
 
 public sealed class SlideTests
 {
