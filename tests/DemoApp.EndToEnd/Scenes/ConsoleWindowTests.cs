@@ -208,7 +208,7 @@ public sealed class ConsoleWindowTests(SceneFixture scenes)
         }
 
         Assert.Equal(
-            ["The shop is back. A plain client may not be.", "The outage is over."],
+            ["The shop is back. Other clients may not be.", "The outage is over."],
             await console.Page.EvaluateAsync<string[]>("() => said"));
     }
 
