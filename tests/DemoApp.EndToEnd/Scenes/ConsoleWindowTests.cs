@@ -208,7 +208,7 @@ public sealed class ConsoleWindowTests(SceneFixture scenes)
         }
 
         Assert.Equal(
-            ["The shop is back. Other clients may not be.", "The outage is over."],
+            ["The shop is back. Is every client?", "The outage is over."],
             await console.Page.EvaluateAsync<string[]>("() => said"));
     }
 

@@ -14,7 +14,7 @@
           - button "✓ Watch"
         - listitem:
           - paragraph: Fail over
-          - heading "The shop is back. Other clients may not be." [level=2]
+          - heading "The shop is back. Is every client?" [level=2]
           - paragraph: The shop now uses testdb-federated, which leads to both databases. One is still silent.
           - paragraph: Does every connection to it get a reply?
           - group:
@@ -35,7 +35,7 @@
     - button "Other failures…"
     - group:
       - button "Start over"
-    - paragraph: The shop is back. Other clients may not be.
+    - paragraph: The shop is back. Is every client?
   - region "Live state":
     - tabpanel "kubectl":
       - article "demo-clustera":

@@ -11,7 +11,7 @@
           - paragraph: Kubernetes recreates the pods, and soon every check is green. But the operator recovers only the cluster. The database stays down until it is repaired, which only auto_recovery does without a person. You predicted “works”. The shop timed out, although all 3 pods were ready. A TCP connect worked, but a PING got no reply, which the readiness probe misses. With the defaults, your request waits 5.8 s for an error. With a short timeout, your request waits 424 ms for an error.
         - listitem:
           - paragraph: Fail over
-          - heading "The shop is back. Other clients may not be." [level=2]
+          - heading "The shop is back. Is every client?" [level=2]
           - paragraph: The shop now uses testdb-federated, which leads to both databases. One is still silent.
           - paragraph: Does every connection to it get a reply?
           - group:
@@ -32,7 +32,7 @@
     - button "Other failures…"
     - group:
       - button "Start over"
-    - paragraph: The shop is back. Other clients may not be.
+    - paragraph: The shop is back. Is every client?
   - region "Live state":
     - tabpanel "Overview":
       - list:

@@ -49,7 +49,7 @@ export function addDeskWords(words, { question, experiment }, feed, view) {
   if (question && guide?.next.action?.request.kind === "break") return { ...words, text: PROMISE, advice: "", prompt };
   if (question?.id === "connections" && guide?.next.action) return { ...words, advice: BEFORE_FAILOVER, prompt };
 
-  const isBack = isBackBesideSilence(feed), headline = isBack ? "The shop is back. Other clients may not be." : words.headline;
+  const isBack = isBackBesideSilence(feed), headline = isBack ? "The shop is back. Is every client?" : words.headline;
   if (experiment === null) return { ...words, headline, text: (isBack && view.result) || words.text, prompt };
   // A refusal has no button, and keeps its reason.
   const advice = guide && !guide.next.action ? words.advice : "";
