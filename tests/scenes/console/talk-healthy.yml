@@ -10,11 +10,11 @@
         - text: A silent database
         - strong: hangs every page that needs it
         - text: . You will learn how to survive that.
-      - paragraph: Scan the code, and fill your cart. Every page writes to Redis.
+      - paragraph: Scan the code, and fill your cart. Redis stores it.
       - paragraph:
-        - text: The shop runs in 2 clusters, each with its own copy of that database. The copies are
+        - text: Each of our 2 clusters has a copy. They are
         - strong: Active-Active
-        - text: ": each takes writes, and sends them to the others."
+        - text: ": each takes writes, and shares them."
       - heading "The shop depends on its database." [level=2]
       - paragraph: Every page view reads and writes the Redis database in the shop's own cluster.
       - group:

@@ -63,9 +63,9 @@
             - strong: "Healthy:"
             - text: A silent database
             - strong: hangs every page that needs it
-            - text: . You will learn how to survive that. Scan the code, and fill your cart. Every page writes to Redis. The shop runs in 2 clusters, each with its own copy of that database. The copies are
+            - text: . You will learn how to survive that. Scan the code, and fill your cart. Redis stores it. Each of our 2 clusters has a copy. They are
             - strong: Active-Active
-            - text: ": each takes writes, and sends them to the others."
+            - text: ": each takes writes, and shares them."
           - paragraph:
             - strong: "Break:"
             - text: This patch starts a cluster recovery, and the operator deletes every pod.
