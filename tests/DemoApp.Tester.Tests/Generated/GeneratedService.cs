@@ -50,6 +50,8 @@ internal sealed record GeneratedService(int Seed, bool HasId, params ServicePage
         var (hasId, isGet, isCareful) = (Toss(), random.Next(3) == 0, Toss());
         var cartLimit = Pick<int?>(null, null, 5, 30);
         ServicePage[] pages = [.. Enumerable.Range(0, Pick(1, 1, 2, 3)).Select(CreatePage)];
+        // A slow worker would pause one page's commands for another's whole batch, which the test rightly doubts.
+        var maxJobTime = pages.Count(Queues) > 1 && pages.Any(QueuesInBatches) ? 0.02 : double.MaxValue;
         return new(seed, hasId, pages)
         {
             Scenario = Pick("outage", "node-failure"),
@@ -57,7 +59,7 @@ internal sealed record GeneratedService(int Seed, bool HasId, params ServicePage
             HasSessions = Toss(),
             IsGet = isGet,
             IsDeclared = Toss(),
-            JobTime = Pick(0.001, 0.02, 0.15, 0.3),
+            JobTime = Math.Min(Pick(0.001, 0.02, 0.15, 0.3), maxJobTime),
             BatchTime = Pick(0.7, 1.5),
             Gauge = Pick(null, null, Pick(Pick(pages).Steps).Key),
             CartLimit = cartLimit,
@@ -138,8 +140,6 @@ internal sealed record GeneratedService(int Seed, bool HasId, params ServicePage
         MaxWait = TimeSpan.FromSeconds(3),
         // The jobs of one page wait behind those that another has queued during the fault, which makes them late and loses none.
         BackWithin = TimeSpan.FromSeconds(Pages.Count(Queues) > 1 ? 15 : 5),
-        // They also wait behind a whole batch, and the watch must see two such pauses.
-        Learn = TimeSpan.FromSeconds(Pages.Count(Queues) > 1 && Pages.Any(QueuesInBatches) ? 9 : 3),
         Requests = new([.. Pages.Select((_, number) => $"http://app/{number}/{(HasId ? "{id}" : "x")}")])
         {
             Method = IsGet ? HttpMethod.Get : HttpMethod.Post,
