@@ -57,7 +57,8 @@ internal sealed partial class AddressFinder(SettingValues settings)
         if (FindPortKey(name) is not { } portKey)
         {
             var needsPort = name.EndsInHost && !settings[name.Key].IsInJson;
-            return name.NamesRedis ? new(name.Key, value, needsPort ? Certainty.HasNoPort : Certainty.Sure) : null;
+            var certainty = needsPort ? Certainty.HasNoPort : Certainty.Sure;
+            return name.NamesRedis ? new(name.Key, value, certainty) : null;
         }
         var hasPort = ushort.TryParse(settings.GetValueOrDefault(portKey)?.Text, out var port);
         if (!name.NamesRedis && !AddressValue.UsualPorts.Contains(port))
